@@ -1,5 +1,5 @@
 import { exitStatus } from '#foundation';
-import { engineWithVirtualRuns, findLeftOvers, removeAllLeftOvers } from '#harness/cluster';
+import { engineWithVirtualRuns, findLeftOvers, removeAbandonedCheckouts, removeAllLeftOvers } from '#harness/cluster';
 import { removePassedOfNights } from '#harness/nightly';
 import { inController } from './in-controller.ts';
 
@@ -11,7 +11,11 @@ export async function cleanCommand({
   const tell = (line: string): void => void process.stdout.write(`${line}\n`);
   if (passed) tell(`passed runs and hunts removed: ${removePassedOfNights(store, tell)}`);
   const engine = await engineWithVirtualRuns();
-  if (engine !== null) return inController(engine, ['clean', '--store', store]);
+  if (engine !== null) {
+    // The controller has another temporary folder.
+    const { failures } = await removeAbandonedCheckouts(tell);
+    return (await inController(engine, ['clean', '--store', store])) || (failures === 0 ? 0 : exitStatus.failed);
+  }
   const { removed, failures, hasEngineFailed } = await removeAllLeftOvers({ store, isThorough: true, say: tell });
   if (removed > 0) tell(`${removed} ${removed === 1 ? 'leftover' : 'leftovers'} removed`);
   else if (failures === 0 && !passed) tell('nothing to clean up');

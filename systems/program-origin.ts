@@ -9,6 +9,7 @@ export async function programOrigin(
     environment,
     ...given
   }: Readonly<{ environment: string; set: Readonly<Record<string, string>>; image: string | null }>,
-): Promise<ProgramOrigin> {
-  return originOfLaunch(launchOf(await loadDefinition(source), environment, given));
+): Promise<ProgramOrigin & Readonly<{ runsImages: boolean }>> {
+  const launch = launchOf(await loadDefinition(source), environment, given);
+  return { ...(await originOfLaunch(launch)), runsImages: launch.form === 'image' };
 }

@@ -1,6 +1,7 @@
 import type { CommandEvidence } from '#harness/judge';
 import type { Bug, NightlyFailure, NightRecord, NightSummary, Shard } from '#harness/nightly';
 import type { SystemVersion } from '#interfaces';
+import { upgradeCommitSearch } from './commit-search.ts';
 import { upgradeFinding } from './finding.ts';
 
 /** The content of a night's `summary.json` with today's fields. One without a ledger stays so, and its records count instead. */
@@ -13,7 +14,7 @@ export function upgradeNight(stored: NightSummary): NightSummary {
     findings: findings.map(withRecord),
     ...(untried && { untried: untried.map(withRecord) }),
     records: records.map(upgradeRecord),
-    ...(bugs && { bugs: bugs.map((bug) => upgradeBug({ ...bug, sighting: upgradeRecord(bug.sighting) })) }),
+    ...(bugs && { bugs: bugs.map((bug) => withSearch(upgradeBug({ ...bug, sighting: upgradeRecord(bug.sighting) }))) }),
   };
 }
 
@@ -43,12 +44,18 @@ function upgradeBug(stored: Bug): Bug {
   };
 }
 
+function withSearch<Stored extends Pick<Bug, 'search'>>(stored: Stored): Stored {
+  const { search } = stored;
+  return search ? { ...stored, search: { ...search, state: upgradeCommitSearch(search.state) } } : stored;
+}
+
 /** A line of `night.jsonl` with today's fields. */
 export function upgradeRecord(stored: NightRecord): NightRecord {
-  const { moreFindings, shown } = stored;
+  const { moreFindings, shown, work } = stored;
   return {
     ...upgradeFinding(stored),
     ...(moreFindings && { moreFindings: moreFindings.map(upgradeFinding) }),
+    ...(work?.job === 'search' && { work: withSearch(work) }),
     ...(shown && { shown: withDoubtIds(shown) }),
   };
 }

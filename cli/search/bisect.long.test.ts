@@ -1,5 +1,16 @@
-import { execFileSync } from 'node:child_process';
-import { appendFileSync, globSync, mkdirSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  appendFileSync,
+  existsSync,
+  globSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { unwrapped } from '#foundation';
@@ -118,4 +129,53 @@ test('a shallow clone and wrong commits get a remedy', async () => {
   git('clone', '--quiet', '--depth', '1', `file://${root}`, join(folder, 'clone'));
   writeTest('clone');
   for (const bad of commits) expect(await refusal('--bad', bad)).toMatch(/^254 .*shallow.*git fetch --unshallow/);
+});
+
+test('a later search builds the skipped commits again, and outlives the commits that it was given', async () => {
+  const { folder, git, testPath, bisect } = repositoryWith(
+    ['0', '1'],
+    `${program}build: head -1 kv.c >> $TMPDIR/built; exit 1\n`,
+  );
+  await bisect();
+  const request = { testPath, bad: 'HEAD', state: null, signal: new AbortController().signal, originOf: programOrigin };
+  const fresh = await searchCommit({ ...request, deadline: 0 });
+  const tallies = {
+    [fresh.bad]: { failed: 9, passed: 0, spoiled: 0 },
+    [git('rev-parse', 'HEAD^')]: { failed: 0, passed: 0, spoiled: 8 },
+  };
+  const [stored = ''] = globSync(join(folder, 'store/bisect/*'));
+  const vanished = 'f'.repeat(40);
+  for (const commits of [{ bad: vanished }, { good: vanished }]) {
+    writeFileSync(join(stored, 'search.json'), JSON.stringify({ ...fresh, ...commits, tallies, failingSeed: 1 }));
+    rmSync(join(folder, 'tmp/built'));
+    await bisect();
+    expect(readFileSync(join(folder, 'tmp/built'), 'utf8')).toMatch(/^\/\/ 0\n/);
+  }
+});
+
+test('"clean" removes the checkout of a killed search, and leaves that of a living one', async () => {
+  const { folder, root, testPath, leftovers } = repositoryWith(
+    ['0', '1'],
+    `${program}build: touch $TMPDIR/builds; sleep 600\n`,
+  );
+  writeFileSync(join(root, 'kv/.env'), 'TOKEN=secret');
+  const store = ['--store', join(folder, 'store')];
+  const command = [join(import.meta.dirname, '../../bin/ballotproof.mjs'), 'bisect', testPath, ...store];
+  const search = spawn(process.execPath, command, { stdio: 'ignore' });
+  onTestFinished(() => void search.kill('SIGKILL'));
+  await expect.poll(() => existsSync(join(folder, 'tmp/builds'))).toBe(true);
+  await callBallotproof('clean', ...store);
+  expect(leftovers()).toHaveLength(1);
+  search.kill('SIGKILL');
+  await once(search, 'exit');
+  expect((await callBallotproof('clean', ...store)).stdout).toContain('removed leftover checkout');
+  expect(leftovers()).toEqual([]);
+});
+
+test('a store that cannot be written is refused', async () => {
+  const { testPath } = repositoryWith(['0'], program + build);
+  expect(await callBallotproof('bisect', testPath, '--store', join(testPath, 'store'))).toMatchObject({
+    status: 254,
+    stderr: expect.stringMatching(/^the store .* cannot be written: .* Choose another --store\.\n$/),
+  });
 });

@@ -22,6 +22,7 @@ import {
 import { type CommitSearch, runsOfSearch, searchCommit, searchSentence, shortCommit } from '#harness/nightly';
 import { makeStore } from '#harness/stored';
 import { programOrigin } from '#systems';
+import { upgradeCommitSearch } from '#upgrade';
 import { type HelpPage, withHelp } from '../help-page.ts';
 import { jsonHelp, storeDefault, storeHelp } from '../help-texts.ts';
 import { Interrupts } from '../interrupts.ts';
@@ -52,11 +53,12 @@ async function bisectCommand(testPath: string, options: BisectOptions): Promise<
   if (claim === null) throw new UsageError(`another search with ${testPath} is running; wait for its end.`);
   const statePath = join(folder, 'search.json');
   const stored = jsonOrNull(fileTextOrNull(statePath) ?? '');
-  const state = isObject(stored) && isObject(stored['tallies']) ? (stored as CommitSearch) : null;
+  const state = isObject(stored) && isObject(stored['tallies']) ? upgradeCommitSearch(stored as CommitSearch) : null;
   using interrupts = new Interrupts(say, { stopping: 'stopping: the same command goes on from here' });
   const search = await searchCommit({
     testPath,
     bad: options.bad ?? (state === null || state.failingSeed === null ? 'HEAD' : state.bad),
+    successors: options.bad === undefined ? ['HEAD'] : [],
     good: options.good,
     state,
     deadline,

@@ -55,6 +55,7 @@ async function remedies(): Promise<Readonly<Record<string, Remedy>>> {
     jacoco: fromDebian('libjacoco-java', '/usr/share/java/org.jacoco.core.jar', '/usr/share/java/asm-all.jar'),
     gdb: fromDebian('gdb', 'gdb'),
     tshark: fromDebian('tshark', 'tshark'),
+    'git-lfs': fromDebian('git-lfs', 'git-lfs'),
     jq: fromDebian('jq', 'jq'),
     curl: fromDebian('curl', 'curl'),
     etcd: fromDebian('etcd-server', '/usr/bin/etcd'),

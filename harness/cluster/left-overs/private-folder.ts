@@ -113,8 +113,8 @@ function remove(top: string): void {
   for (const path of [join(top, contentName), top]) rmSync(path, { recursive: true, force: true, maxRetries: 3 });
 }
 
-/** A node may have made a folder read-only. */
-function openFolders(folder: string): void {
+/** A node or a build may have made a folder read-only. */
+export function openFolders(folder: string): void {
   orElse(() => chmodSync(folder, 0o700), undefined);
   for (const entry of orElse(() => readdirSync(folder, { withFileTypes: true }), []))
     if (entry.isDirectory()) openFolders(join(folder, entry.name));

@@ -3,12 +3,13 @@ import { asksForVirtualTime } from '#harness/plan';
 import { removeDockerLeftOvers } from '../docker/remove-docker-left-overs.ts';
 import { abandonedFolders, removeAbandoned } from './private-folder.ts';
 import { removeLeftOvers } from './remove-left-overs.ts';
+import { removeAbandonedCheckouts } from './scratch-checkout.ts';
 
 export type CleanUpOptions = Readonly<{
   store: string;
   /** The environment of the next run. For a virtual one the container engine is not contacted. */
   environment?: string | undefined;
-  /** Whether it looks into every run, which is slow in a large store (default: false). */
+  /** Whether it looks into every run, which is slow in a large store, and removes the checkouts of killed searches (default: false). */
   isThorough?: boolean;
   /** Receives one line for each removal and each failure. */
   say: (line: string) => void;
@@ -35,9 +36,10 @@ export async function removeAllLeftOvers({
   const containers = asksForVirtualTime({ environment }) ? { removed: 0, failures: 0 } : await removeContainers(say);
   // `findLeftOvers` names a folder that stays, such as one with files of another user.
   for (const folder of abandonedFolders()) await removeAbandoned(folder).catch(() => undefined);
+  const checkouts = isThorough ? await removeAbandonedCheckouts(say) : { removed: 0, failures: 0 };
   return {
-    removed: processes.removed.length + containers.removed,
-    failures: processes.failures.length + containers.failures,
+    removed: processes.removed.length + containers.removed + checkouts.removed,
+    failures: processes.failures.length + containers.failures + checkouts.failures,
     hasEngineFailed: containers.failures > 0,
   };
 }

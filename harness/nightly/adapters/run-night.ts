@@ -10,7 +10,7 @@ import { bugsOfNight } from '../classify.ts';
 import { type CommitSearchRequest, searchCommit } from '../commit-search/adapters/search-commit.ts';
 import { newSearch } from '../commit-search/commit-search.ts';
 import { learnedFacts, withLearnedFacts } from '../learned-facts.ts';
-import { badCommit } from '../ledger/bug-jobs.ts';
+import { badCommits } from '../ledger/bug-jobs.ts';
 import { buildOf } from '../ledger/builds.ts';
 import { withBugsOf } from '../ledger/ledger-after.ts';
 import { signOf } from '../ledger/same-bug.ts';
@@ -148,11 +148,12 @@ function bugTools(
     },
     search: async (bug, timeLimitMs) => {
       begin(`searching the commit that brought the bug ${bug.id}`);
-      let state = bug.search?.state ?? newSearch(badCommit(bug) ?? '');
+      let state = bug.search?.state ?? newSearch(badCommits(bug)[0] ?? '');
       // Not even an error of Ballotproof in a search may cost the night its verdict.
       state = await searchCommit({
         testPath: testPath(bug),
         bad: state.bad,
+        successors: badCommits(bug),
         state,
         deadline: performance.now() + secondsWithin(timeLimitMs) * 1000,
         signal,

@@ -17,6 +17,10 @@ export type CommitSearch = Readonly<{
   end: SearchEnd | null;
   /** Why the last call could not go on, in sentences with the remedy. A later call tries again. */
   obstacle: string | null;
+  /** How often in a row it has ended without an answer, while some commits had no verdict. */
+  unsureEnds: number;
+  /** Whether those commits have got new tries since its last end (default: false). */
+  isRetrying?: true;
 }>;
 
 /** The runs on one commit. `failed` and `passed` count only new seeds, because a seed that has failed is likelier to fail. */
@@ -70,7 +74,54 @@ const firstSeed = 1_000_001;
 const whyLengthMax = 200;
 
 export function newSearch(bad: string): CommitSearch {
-  return { bad, good: null, test: '', tallies: {}, nextSeed: firstSeed, failingSeed: null, end: null, obstacle: null };
+  return {
+    bad,
+    good: null,
+    test: '',
+    tallies: {},
+    nextSeed: firstSeed,
+    failingSeed: null,
+    end: null,
+    obstacle: null,
+    unsureEnds: 0,
+  };
+}
+
+/**
+ * A build may have failed because a server was away. So before a search ends without an answer, the commits that had no verdict in the `earlier`
+ * calls get new tries. That happens once for each end, so that short calls reach it too. Null: the end holds.
+ */
+export function withRetries(
+  search: CommitSearch,
+  end: SearchEnd,
+  earlier: CommitSearch['tallies'],
+): CommitSearch | null {
+  if (isAnswer(end) || search.isRetrying === true) return null;
+  const open = Object.entries(search.tallies).filter(
+    ([commit, tally]) => lacksVerdict(tally) && lacksVerdict(earlier[commit] ?? noRuns),
+  );
+  const tallies = open.map(([commit, { why: _why, repeated, ...tally }]): [string, CommitTally] => [
+    commit,
+    { ...tally, spoiled: 0, ...(repeated !== undefined && repeated !== 'spoiled' && { repeated }) },
+  ]);
+  return open.length === 0
+    ? null
+    : { ...search, tallies: { ...search.tallies, ...Object.fromEntries(tallies) }, isRetrying: true };
+}
+
+export function withEnd({ isRetrying: _isRetrying, ...search }: CommitSearch, end: SearchEnd): CommitSearch {
+  const isUnsure = !isAnswer(end) && Object.values(search.tallies).some(lacksVerdict);
+  return { ...search, end, unsureEnds: isUnsure ? search.unsureEnds + 1 : 0 };
+}
+
+/** Whether more runs cannot change it. */
+export function isAnswer({ kind }: SearchEnd): boolean {
+  return kind === 'commit' || kind === 'older';
+}
+
+/** Another bug of a commit stays there, so its runs are not tried again. */
+function lacksVerdict({ spoiled, others }: CommitTally): boolean {
+  return spoiled > 0 && others === undefined;
 }
 
 /** Another test has another rate, so only the commits that have failed stay known. */
@@ -80,7 +131,7 @@ export function withTest(search: CommitSearch, test: string): CommitSearch {
   const tallies = Object.fromEntries(
     failing.map(([commit]) => [commit, { ...noRuns, hasFailedBefore: true as const }]),
   );
-  return { ...search, test, tallies, failingSeed: null };
+  return { ...search, test, tallies, failingSeed: null, unsureEnds: 0 };
 }
 
 export function withResult(search: CommitSearch, { commit, seed }: Trial, result: TrialResult): CommitSearch {

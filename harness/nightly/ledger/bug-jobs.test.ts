@@ -54,6 +54,19 @@ test('nobody is blamed until the search has ended, and a better file gets anothe
   expect(kindsOf(['a+', first[1]])).toEqual([]);
 });
 
+test('a search that has skipped commits gets a few more turns', () => {
+  const end = { kind: 'range', commit: 'a', subject: '', failed: 2, runs: 2, good: null, why: '' } as const;
+  const ended = (unsureEnds: number): Night => [
+    'a',
+    [
+      passed,
+      worked({ bug: 'abcdef', job: 'search', search: { test: 'h', state: { ...newSearch('a'), end, unsureEnds } } }),
+    ],
+  ];
+  const first: Night = ['a', [needs('power', { test: shrunk })]];
+  expect([0, 1, 3, 4].map((count) => kindsOf(first, ended(count)))).toEqual([[], ['search'], ['search'], []]);
+});
+
 test('a bug without a test file repeats only its failing run, and only once', () => {
   const repeated = (changes: Partial<NightRecord>): unknown => jobsOf(['a', [after('power', changes)]], changed)[0];
   const hunt = {

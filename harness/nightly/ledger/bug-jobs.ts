@@ -1,6 +1,8 @@
 /** The work that the open bugs need. Pure. */
+
 import { normalize } from 'node:path';
 import { commandWords, orElse, shellQuoted } from '#foundation';
+import { isAnswer } from '../commit-search/commit-search.ts';
 import { findingsIn, type NightRecord, type ShrunkRun } from '../night.ts';
 import { type Bug, isOpen, isSeen } from './bug.ts';
 import { hasRate, progressOf } from './progress.ts';
@@ -20,6 +22,8 @@ export type JobPlace = Readonly<{ hasTests: boolean; shareMs: number; hasRun: (d
 /** A file without a rate is no likelier to fail than the tests, so it gets few runs. It is tried `inAll` times on builds with the bug. */
 const runsMax = { ofTurn: 1000, withoutRate: 20, inAll: 100 } as const;
 const runsMin = 3;
+/** A commit that has had no verdict in so many searches is taken as broken. */
+const unsureEndsMax = 4;
 /** An explanation is given up after this many turns. */
 const explainTurnsMax = 5;
 
@@ -64,16 +68,17 @@ function jobsWithTest(bug: Bug, tonight: readonly NightRecord[], { hasRun }: Job
   ];
 }
 
-/** A search that has named no commit begins again with a better test file. */
+/** A search that has named no commit begins again with a better test file. It also gives the commits that it has skipped a few more turns. */
 function isSearched({ test, search, isKnown, ...bug }: Bug): boolean {
-  if (test === null || test.failed === 0 || isKnown || badCommit(bug) === null) return false;
-  const { end = null } = search?.state ?? {};
-  return end === null || (end.kind !== 'commit' && end.kind !== 'older' && search?.test !== test.hash);
+  if (test === null || test.failed === 0 || isKnown || badCommits(bug).length === 0) return false;
+  const { end = null, unsureEnds = 0 } = search?.state ?? {};
+  const isRetried = unsureEnds > 0 && unsureEnds < unsureEndsMax;
+  return end === null || (!isAnswer(end) && (isRetried || search?.test !== test.hash));
 }
 
-/** The earliest commit that is known to have had the bug since it came. Null: Git has none. */
-export function badCommit({ since, last }: Pick<Bug, 'since' | 'last'>): string | null {
-  return [since, last.commit].find((commit) => commit !== null && !commit.endsWith('+')) ?? null;
+/** The earliest and the latest commit that are known to have had the bug since it came, if they are in Git. */
+export function badCommits({ since, last }: Pick<Bug, 'since' | 'last'>): readonly string[] {
+  return [since, last.commit].flatMap((commit) => (commit === null || commit.endsWith('+') ? [] : commit));
 }
 
 /** Its passes count for no rate, so the failing run is repeated only once after each sighting. */

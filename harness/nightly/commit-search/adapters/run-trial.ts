@@ -9,7 +9,6 @@ import { knownVariable } from '../../subcommand/known-today.ts';
 import { journalVariable } from '../../subcommand/record-findings.ts';
 import { tether } from '../../subcommand/tether.ts';
 import type { Trial, TrialResult } from '../commit-search.ts';
-import { withoutRepository } from './repository.ts';
 import { imageVariable } from './searched-test.ts';
 import type { WorkTree } from './work-tree.ts';
 
@@ -29,7 +28,7 @@ export async function runBuild(command: string, tree: WorkTree, limits: TrialLim
   const signal = AbortSignal.any([limits.signal, AbortSignal.timeout(Math.ceil(limits.leftMs))]);
   const child = execa('/bin/sh', ['-c', command], {
     cwd: tree.project,
-    env: { ...withoutRepository, [imageVariable]: tree.images.given },
+    env: { ...tree.variables, [imageVariable]: tree.images.given },
     stdio: ['ignore', 'ignore', 'pipe'],
     detached: true,
     reject: false,
@@ -54,7 +53,7 @@ export async function runTrial(
   const unset = [knownVariable, journalVariable, memoryVariable].map((name) => [name, undefined]);
   const child = execa(process.execPath, [program, 'retest', tree.testPath, '--json', ...options, ...image], {
     cwd: tree.project,
-    env: { ...withoutRepository, ...Object.fromEntries(unset), ...tree.images.variables, [sendsResultsVariable]: '1' },
+    env: { ...tree.variables, ...Object.fromEntries(unset), ...tree.images.variables, [sendsResultsVariable]: '1' },
     stdio: ['ignore', 'pipe', 'pipe'],
     ipc: true,
     serialization: 'json',
@@ -105,13 +104,25 @@ export async function runTrial(
   return { ...noResult, seeds, spoiled: { why: plain(tested.sentence, tree), isBroken: false } };
 }
 
-function broken(why: string, tree: WorkTree): TrialResult {
-  return { ...noResult, spoiled: { why: plain(why, tree), isBroken: true } };
+/** The result for a commit that cannot be checked out, built or started. */
+export function broken(why: string, tree: WorkTree): TrialResult {
+  const [name] = tree.keptBack;
+  const lack =
+    name === undefined
+      ? ''
+      : `it needs another version of ${name} than node_modules has. Let "build" install it, as "npm ci" does. Without it, `;
+  return { ...noResult, spoiled: { why: plain(`${lack}${why}`, tree), isBroken: true } };
 }
 
 /** The tree is gone when somebody reads the text. */
 function plain(text: string, { tree, testPath }: WorkTree): string {
-  return visibleText(text.replaceAll(`${tree}/`, '').replaceAll(tree, '.').replaceAll(testPath, 'the regression test'));
+  return visibleText(
+    text
+      .replaceAll(` failed in ${tree}:`, ' failed:')
+      .replaceAll(`${tree}/`, '')
+      .replaceAll(tree, '.')
+      .replaceAll(testPath, 'the regression test'),
+  );
 }
 
 function lastLine(text: string): string {

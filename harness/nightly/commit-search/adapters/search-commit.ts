@@ -5,12 +5,14 @@ import {
   shortCommit,
   type Trial,
   type TrialResult,
+  withEnd,
   withResult,
+  withRetries,
   withTest,
 } from '../commit-search.ts';
 import { nextStep } from '../next-step.ts';
-import { historyOf, shallowRemedy, wholeHash } from './repository.ts';
-import { noResult, runBuild, runTrial } from './run-trial.ts';
+import { historyOf, type Repository, shallowRemedy, wholeHash } from './repository.ts';
+import { broken, noResult, runBuild, runTrial } from './run-trial.ts';
 import { type OriginOf, type SearchedTest, searchedTest } from './searched-test.ts';
 import { WorkTree } from './work-tree.ts';
 
@@ -18,6 +20,8 @@ export type CommitSearchRequest = Readonly<{
   testPath: string;
   /** A commit on which the bug has shown, by any name that Git knows. */
   bad: string;
+  /** Others that take its place if Git no longer has it, as after a forced push (default: none). */
+  successors?: readonly string[];
   /** A commit that is said to lack it. That only guides the search (default: as in `state`). */
   good?: string | undefined;
   /** What an earlier call has returned; null: there was none. */
@@ -34,6 +38,7 @@ export type CommitSearchRequest = Readonly<{
 
 /** Nothing can be built and run in less time. */
 const leftMinMs = 1000;
+const timerMaxMs = 2 ** 31 - 1;
 
 /**
  * Searches the commit that brought the bug of a test file, until the search ends or its time does. It throws no operating error: a
@@ -42,14 +47,15 @@ const leftMinMs = 1000;
 export async function searchCommit(request: CommitSearchRequest): Promise<CommitSearch> {
   const { testPath, originOf, onProgress } = request;
   let search: CommitSearch = { ...(request.state ?? newSearch(request.bad)), end: null, obstacle: null };
+  const earlier = search.tallies;
   try {
     const test = await searchedTest(testPath, originOf);
     const { repository, recorded } = test;
-    const bad = await wholeHash(repository, request.bad);
+    const bad = await firstKnown(repository, request);
     const good =
       request.good === undefined
-        ? bad === search.bad
-          ? search.good
+        ? bad === search.bad && search.good !== null
+          ? await wholeHash(repository, search.good).catch(() => null)
           : null
         : await wholeHash(repository, request.good);
     const history = await historyOf(repository, bad, good);
@@ -65,8 +71,13 @@ export async function searchCommit(request: CommitSearchRequest): Promise<Commit
     for (;;) {
       const step = nextStep(history, search, recorded);
       if ('end' in step) {
+        const again = withRetries(search, step.end, earlier);
+        if (again !== null) {
+          search = again;
+          continue;
+        }
         refuseBoundary(step.end.commit);
-        return { ...search, end: step.end };
+        return withEnd(search, step.end);
       }
       const record = (trial: Trial, result: TrialResult): void => {
         search = withResult(search, trial, result);
@@ -95,12 +106,25 @@ export async function searchCommit(request: CommitSearchRequest): Promise<Commit
   }
 }
 
+/** @throws UsageError about `bad` if Git has none of them */
+async function firstKnown(repository: Repository, { bad, successors = [] }: CommitSearchRequest): Promise<string> {
+  for (const name of [bad, ...successors]) {
+    const hash = await wholeHash(repository, name).catch(() => null);
+    if (hash !== null) return hash;
+  }
+  return wholeHash(repository, bad);
+}
+
 /** Builds commits and runs trials on them, within the time of one call. */
 class Bench implements AsyncDisposable {
   /** Whether nodes have started in this call. */
   hasWorked = false;
   readonly #test: SearchedTest;
   readonly #limits: Pick<CommitSearchRequest, 'deadline' | 'signal'>;
+  /** Node forgets a timeout that only a combined signal refers to. */
+  readonly #timeout: AbortSignal;
+  /** It aborts at the deadline too. */
+  readonly #ending: AbortSignal;
   #tree: WorkTree | null = null;
   #built: string | null = null;
   /** The shortest time for one run so far. */
@@ -109,6 +133,9 @@ class Bench implements AsyncDisposable {
   constructor(test: SearchedTest, limits: Pick<CommitSearchRequest, 'deadline' | 'signal'>) {
     this.#test = test;
     this.#limits = limits;
+    const leftMs = Math.min(Math.max(0, Math.ceil(limits.deadline - performance.now())), timerMaxMs);
+    this.#timeout = AbortSignal.timeout(leftMs);
+    this.#ending = AbortSignal.any([limits.signal, this.#timeout]);
   }
 
   /** Null: the time has ended before a result. */
@@ -119,13 +146,20 @@ class Bench implements AsyncDisposable {
     const isOver = (): boolean =>
       signal.aborted || limits().leftMs < Math.max(leftMinMs, this.hasWorked ? this.#runMs : 0);
     if (isOver()) return null;
-    this.#tree ??= new WorkTree(this.#test);
+    this.#tree ??= new WorkTree(this.#test, this.#ending);
     const tree = this.#tree;
     if (this.#built !== trial.commit) {
       this.#built = null;
       await tree.images.note();
       if (buildsImage) await tree.images.retireGiven();
-      await tree.checkOut(trial.commit);
+      try {
+        if (!tree.isCreated) await tree.create();
+        await tree.checkOut(trial.commit);
+      } catch (error) {
+        if (this.#ending.aborted) return null;
+        if (error instanceof UsageError && tree.isCreated) return broken(error.message, tree);
+        throw error;
+      }
       const unbuilt = build === null ? null : await runBuild(build, tree, limits());
       if (unbuilt !== null) return unbuilt === noResult ? null : unbuilt;
       this.#built = trial.commit;
@@ -148,7 +182,9 @@ class Bench implements AsyncDisposable {
 
 function cannotRun(bad: string, why: string, { build }: SearchedTest): UsageError {
   const remedy =
-    build === null ? ' If it needs files that are not in Git, add the command that builds them as "build".' : '';
+    build === null && !/"(?:build|git [^"]*)"|git-lfs/.test(why)
+      ? ' If it needs files that are not in Git, add the command that builds them as "build".'
+      : '';
   return new UsageError(`a fresh checkout of ${shortCommit(bad)} does not run: ${why.replace(/\.?$/, '.')}${remedy}`);
 }
 

@@ -7,17 +7,20 @@ import { isWithin } from '#harness/cluster';
 import { YamlValue } from '#harness/plan';
 import { type Rate, systemOfFile, testFileSchema } from '#harness/search';
 import type { ProgramOrigin } from '#interfaces';
-import { git, type Repository, repositoryOf } from './repository.ts';
+import { type Repository, repositoryOf, trackedFiles } from './repository.ts';
 
 /** Loads a definition, and tells where the program of its nodes comes from. @throws UsageError */
 export type OriginOf = (
   source: string,
   run: Readonly<{ environment: string; set: Readonly<Record<string, string>>; image: string | null }>,
-) => Promise<ProgramOrigin>;
+) => Promise<ProgramOrigin & Readonly<{ runsImages: boolean }>>;
 
 /** A test file whose system can be built from the commits of a repository. */
 export type SearchedTest = Readonly<{
   repository: Repository;
+  /** The paths of the files that Git has in the user's checkout. */
+  tracked: readonly string[];
+  runsImages: boolean;
   /** The path of the definition in the repository. */
   definition: string;
   build: string | null;
@@ -62,9 +65,12 @@ export async function searchedTest(path: string, originOf: OriginOf): Promise<Se
     throw new UsageError(
       `${fixed} has paths that begin with ${root}, so each commit would run today's files. Make them relative.`,
     );
-  if (!buildsImage) await refuseFixedProgram(named, origin, repository);
+  const tracked = await trackedFiles(root);
+  if (!buildsImage) refuseFixedProgram(named, origin, { root, tracked });
   return {
     repository,
+    tracked,
+    runsImages: origin.runsImages,
     definition: relative(root, source),
     build: origin.build,
     buildsImage,
@@ -86,11 +92,11 @@ export async function searchedTest(path: string, originOf: OriginOf): Promise<Se
 }
 
 /** @throws UsageError */
-async function refuseFixedProgram(
+function refuseFixedProgram(
   definition: string,
   { build, programs, images }: ProgramOrigin,
-  { root }: Repository,
-): Promise<void> {
+  { root, tracked }: Readonly<{ root: string; tracked: readonly string[] }>,
+): void {
   const own = programs.filter((path) => isWithin(path, root));
   const [image] = images;
   if (own.length === 0 && image !== undefined)
@@ -99,8 +105,9 @@ async function refuseFixedProgram(
     );
   if (build !== null) return;
   const remedy = 'Add the command that builds it to the definition, such as "build: make".';
+  const isTracked = (path: string): boolean => tracked.some((file) => `${join(root, file)}/`.startsWith(`${path}/`));
   for (const path of own)
-    if ((await git(root, '--literal-pathspecs', 'ls-files', '--', path)) === '' && !path.includes('/node_modules/'))
+    if (!isTracked(path) && !path.includes('/node_modules/'))
       throw new UsageError(`${definition} runs ${relative(root, path)}, which is not in Git. ${remedy}`);
   if (own.length === 0) throw new UsageError(`${definition} runs no program from its repository. ${remedy}`);
 }

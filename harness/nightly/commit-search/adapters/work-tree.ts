@@ -1,40 +1,45 @@
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  realpathSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
-import { execa } from 'execa';
-import { claimFolder, foldersUp, orElse } from '#foundation';
-import { TaggedImages } from '#harness/cluster';
-import { git } from './repository.ts';
+import { copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { withoutRepository } from '#foundation';
+import { removeAbandonedCheckouts, ScratchCheckout, type TaggedImages } from '#harness/cluster';
+import { BorrowedRepository } from './borrowed-repository.ts';
+import { LentPackages } from './lent-packages.ts';
+import { nodeProject } from './node-project.ts';
+import { git, trackedFiles } from './repository.ts';
+import { searchPaths } from './search-paths.ts';
 import type { SearchedTest } from './searched-test.ts';
 
-const prefix = 'ballotproof-bisect-';
-const removalLimitMs = 60_000;
-
-/**
- * A temporary checkout with the images that are built from it. It is a repository of its own that borrows the user's objects, because
- * `git worktree` would write to the user's repository and run its hooks.
- */
+/** A temporary checkout, in which nothing leads back to the code of the user's. */
 export class WorkTree implements AsyncDisposable {
-  readonly #folder = realpathSync(mkdtempSync(join(tmpdir(), prefix)));
-  readonly #claim = claimFolder(this.#folder);
+  readonly #scratch = new ScratchCheckout();
   readonly #test: SearchedTest;
-  readonly tree: string = join(this.#folder, 'tree');
-  readonly store: string = join(this.#folder, 'store');
-  readonly testPath: string = join(this.#folder, 'test.yaml');
-  readonly images: TaggedImages = imagesOf(this.#folder);
+  readonly #repository: BorrowedRepository;
+  readonly #packages: LentPackages;
+  readonly tree: string = this.#scratch.tree;
+  readonly store: string = this.#scratch.store;
+  readonly images: TaggedImages = this.#scratch.images;
+  readonly testPath: string = join(this.#scratch.folder, 'test.yaml');
+  /** The environment of the commands that run in it. */
+  readonly variables: Readonly<Record<string, string | undefined>>;
+  /** The installed packages that the commit lacks, because it needs another version of them and its build installs none. */
+  keptBack: readonly string[] = [];
+  isCreated = false;
 
-  constructor(test: SearchedTest) {
+  /** `signal` ends a checkout. */
+  constructor(test: SearchedTest, signal: AbortSignal) {
+    const { repository, tracked, definition, runsImages, build } = test;
+    const places = { root: repository.root, tree: this.tree };
     this.#test = test;
+    this.#repository = new BorrowedRepository(this.tree, repository, signal);
+    const today = nodeProject(repository.root, tracked);
+    this.#packages = new LentPackages({
+      ...places,
+      today,
+      project: dirname(definition),
+      runsImages,
+      hasBuild: build !== null,
+    });
+    this.variables = { ...withoutRepository, ...searchPaths(process.env, { ...places, tracked }) };
   }
 
   /** The folder of the definition. */
@@ -42,64 +47,30 @@ export class WorkTree implements AsyncDisposable {
     return dirname(join(this.tree, this.#test.definition));
   }
 
-  /** Leaves nothing of an earlier build. A commit from before the definition gets today's. @throws UsageError */
+  /** Call it once, before the first checkout. @throws UsageError */
+  async create(): Promise<void> {
+    const { repository } = this.#test;
+    await removeAbandonedCheckouts(() => undefined);
+    await this.#repository.create(await git(repository, 'rev-parse', '--show-object-format'), repository.root);
+    writeFileSync(this.testPath, this.#test.textFor(this.tree));
+    this.isCreated = true;
+  }
+
+  /** Leaves nothing of an earlier build. A commit from before the definition gets today's. @throws UsageError if files of the commit cannot be had */
   async checkOut(commit: string): Promise<void> {
-    const { repository, definition } = this.#test;
-    if (!existsSync(this.tree)) await this.#create();
-    await git(this.tree, 'checkout', '--quiet', '--force', '--detach', commit);
-    await git(this.tree, 'clean', '-ffdxq');
+    const { repository, definition, build } = this.#test;
+    this.keptBack = [];
+    await this.#repository.checkOut(commit);
     mkdirSync(this.project, { recursive: true });
     // Compose reads the variables of this machine from `.env`, which is seldom committed.
     for (const path of [definition, join(dirname(definition), '.env')])
       if (!existsSync(join(this.tree, path)) && existsSync(join(repository.root, path)))
         copyFileSync(join(repository.root, path), join(this.tree, path));
+    const kept = this.#packages.lendTo(nodeProject(this.tree, await trackedFiles(this.tree)));
+    this.keptBack = /\b(?:npm (?:ci|i|install)|pnpm (?:i|install)|yarn)\b/.test(build ?? '') ? [] : kept;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await remove(this.#folder, this.images);
-    this.#claim?.[Symbol.dispose]();
+    await this.#scratch[Symbol.asyncDispose]();
   }
-
-  async #create(): Promise<void> {
-    const { repository, definition } = this.#test;
-    const { root, objects, boundary } = repository;
-    await removeAbandoned();
-    const format = await git(root, 'rev-parse', '--show-object-format');
-    await git(this.#folder, 'init', '--quiet', '--template=', `--object-format=${format}`, this.tree);
-    const write = (name: string, text: string): void => {
-      if (text !== '') writeFileSync(join(this.tree, '.git', name), `${text}\n`);
-    };
-    write('objects/info/alternates', objects);
-    write('shallow', boundary.join('\n'));
-    // A build may ask `git describe` for its version.
-    write('packed-refs', await git(root, 'for-each-ref', '--format=%(objectname) %(refname)', 'refs/tags'));
-    // Node looks above the tree for the packages that a definition or its clients import.
-    const packages = foldersUp(dirname(join(root, definition))).map((folder) => join(folder, 'node_modules'));
-    const installed = packages.find((path) => existsSync(path));
-    if (installed !== undefined) symlinkSync(installed, join(this.#folder, 'node_modules'));
-    writeFileSync(this.testPath, this.#test.textFor(this.tree));
-  }
-}
-
-/** Removes the trees of searches that were killed. A folder without a tree may be one that its owner is about to claim. */
-async function removeAbandoned(): Promise<void> {
-  for (const name of readdirSync(tmpdir()).filter((one) => one.startsWith(prefix))) {
-    const folder = join(tmpdir(), name);
-    using claim = existsSync(join(folder, 'tree')) ? orElse(() => claimFolder(folder), null) : null;
-    if (claim !== null) await remove(folder, imagesOf(folder));
-  }
-}
-
-async function remove(folder: string, images: TaggedImages): Promise<void> {
-  await images.remove();
-  const removeFolder = (): Promise<void> => rm(folder, { recursive: true, force: true, maxRetries: 3 });
-  // Some builds leave folders that are read-only.
-  await removeFolder().catch(async () => {
-    await execa('chmod', ['-R', 'u+rwX', folder], { reject: false, timeout: removalLimitMs });
-    await removeFolder();
-  });
-}
-
-function imagesOf(folder: string): TaggedImages {
-  return new TaggedImages(`bisect-${basename(folder).slice(prefix.length)}-`);
 }
