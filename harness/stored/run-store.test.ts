@@ -36,6 +36,13 @@ test('an unwritable store causes a clear error', () => {
   expect(open).toThrow(`cannot create a run in ${storeDirectory}; choose another --store.`);
 });
 
+test('a store that takes no files is wrong usage', () => {
+  storeDirectory = join(storeDirectory, 'file');
+  writeFileSync(storeDirectory, '');
+  storeDirectory = join(storeDirectory, 'store');
+  expect(open).toThrow(expect.objectContaining({ code: 'USAGE' }));
+});
+
 test('a missing file reads as undefined, and a corrupt one throws an error that names it', () => {
   const { plan } = runFiles(storeDirectory);
   expect(readJson(plan)).toBeUndefined();

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
-import { makeFolder, OperatingError, type Secrets, withStandIns, writeJson } from '#foundation';
+import { makeFolder, OperatingError, type Secrets, storeRefused, withStandIns, writeJson } from '#foundation';
 import { type RunPlan, storedPlan } from '#harness/plan';
 import { makeStore } from './make-store.ts';
 
@@ -151,12 +151,11 @@ export function createRun(
     onCreated?.(directory);
     return { id: `${basename(directory)}-${process.pid}`, files };
   } catch (error) {
-    throw new OperatingError(
-      'STORE_NOT_WRITABLE',
-      `cannot create a run in ${storeDirectory}; choose another --store.`,
-      {
+    throw (
+      storeRefused(storeDirectory, error) ??
+      new OperatingError('STORE_NOT_WRITABLE', `cannot create a run in ${storeDirectory}; choose another --store.`, {
         cause: error,
-      },
+      })
     );
   }
 }
