@@ -14,7 +14,7 @@ test('an engine failure is reported, and the next run can start', async () => {
   });
   const said: string[] = [];
   const counts = await removeAllLeftOvers({ store, environment: 'process', say: (line) => void said.push(line) });
-  expect(counts).toEqual({ removed: 0, failures: 1 });
+  expect(counts).toEqual({ removed: 0, failures: 1, hasEngineFailed: true });
   expect(said).toEqual([expect.stringMatching(/^containers of killed runs were not removed: .*the disk is full/)]);
 });
 
