@@ -33,6 +33,7 @@ import { cancelledRun } from './cancelled-run.ts';
 import { chosenSystem, type SystemChoice, withoutChoice } from './chosen-system.ts';
 import { introAnswer, introLines } from './intro.ts';
 import { printResult, say } from './print.ts';
+import { errorStatus } from './print-error.ts';
 import { sendError, sendListed, withEntry } from './tell-parent.ts';
 import { terminalRunner } from './terminal-runner.ts';
 
@@ -105,10 +106,13 @@ export async function runTests(
 ): Promise<number> {
   using runner = terminalRunner(store);
   const outcomes: RunOutcome[] = [];
+  const errors: unknown[] = [];
   try {
     for (const test of tests) {
       if (runner.stop.aborted) break;
-      outcomes.push(await runOnce(test, runner, output, afterRun));
+      const ended = await runOnce(test, runner, output, afterRun);
+      if (typeof ended !== 'string') errors.push(ended.error);
+      outcomes.push(typeof ended === 'string' ? ended : 'failed');
     }
   } catch (error) {
     if (!outcomes.includes('invalid')) throw error;
@@ -120,7 +124,8 @@ export async function runTests(
   }
   if (tests.length > 1 && isCancelled(runner.stop))
     return endEarly(outcomes, `the command was cancelled in run ${outcomes.length} of ${tests.length}.`, output);
-  return exitStatus[strongestOutcome(outcomes)];
+  const outcome = strongestOutcome(outcomes);
+  return outcome === 'failed' ? Math.max(...errors.map(errorStatus)) : exitStatus[outcome];
 }
 
 /** Prints the verdict of runs that have ended before the last one was complete, and returns its exit status. */
@@ -149,7 +154,7 @@ async function runOnce(
   runner: TestRunner,
   { json = false, intro }: Output,
   afterRun?: AfterRun,
-): Promise<RunOutcome> {
+): Promise<RunOutcome | Readonly<{ error: unknown }>> {
   const { plan, profile } = test;
   const title = `${plan.scenario}: ${profile.title}, on ${plan.environment}, seed ${plan.seed}`;
   for (const line of intro === undefined ? [title] : introLines(plan)) say(line);
@@ -174,7 +179,7 @@ async function runOnce(
     if (error instanceof UsageError || error instanceof NoRoute) throw error;
     say(errorLine(error));
     await sendError(error, errorLine(error));
-    return 'failed';
+    return { error };
   }
 }
 

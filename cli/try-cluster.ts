@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { definedSystem } from '#definitions';
 import { OperatingError } from '#foundation';
-import { DockerEnvironment, type EngineTrial, engineOrThrow } from '#harness/cluster';
+import { DockerEnvironment, type EngineTrial, engineOrThrow, runInContainer, runLabel } from '#harness/cluster';
 import type { BasicFault } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { loadDefinition } from '#systems';
@@ -49,12 +49,21 @@ export async function tryCluster({ origin, image, signal }: EngineTrial): Promis
   const place = { runId, directory: join(folder, 'store/register', runId), seed: 1 };
   if (origin !== 'image') cleanUp.defer(() => removeImages(runId));
   await using cluster = await new DockerEnvironment().start({ ...system, prepare: async () => {} }, place, signal);
-  for (const fault of origin === 'image' ? faults : []) {
+  if (origin !== 'image') return;
+  await tryScript(runId);
+  for (const fault of faults) {
     const active = await cluster.faults.inject(fault, signal);
     const { effective, evidence } = await active.probe(signal);
     if (!effective) throw new OperatingError('TRIAL_FAILED', `a ${fault.kind} took no effect (${evidence}).`);
     await active.heal(signal);
   }
+}
+
+/** Custom faults and the tunnels of link faults run scripts in containers. */
+async function tryScript(runId: string): Promise<void> {
+  const { docker } = await engineOrThrow();
+  const [first] = await docker.listContainers({ filters: { label: [`${runLabel}=${runId}`] } });
+  await runInContainer(docker.getContainer(first?.Id ?? ''), 'true', {});
 }
 
 async function removeImages(runId: string): Promise<void> {

@@ -81,3 +81,9 @@ test('a dial of the address of the clients is an attempt, and a line about a cli
   ]);
   expect(blockedAttempts([{ service: 'api', log }], guarded)).toEqual([]);
 });
+
+test('the name of a peer with a search domain is no attempt, if the resolver tries that first', () => {
+  const lookups = ['db.corp.example', 'mail.corp.example'];
+  expect(targetsOf({ lookups, firstDomains: ['corp.example'] })).toEqual(['mail.corp.example']);
+  expect(targetsOf({ lookups })).toEqual(lookups);
+});

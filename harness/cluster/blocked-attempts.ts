@@ -8,6 +8,8 @@ export type ServiceTraces = Readonly<{
   log: string;
   lookups?: readonly string[];
   dialled?: readonly string[];
+  /** The search domains that its resolver tries before a name without a dot (default: none). */
+  firstDomains?: readonly string[];
   /** Whether it has ended with an error (default: false). */
   hasFailed?: boolean;
 }>;
@@ -50,10 +52,17 @@ export function blockedAttempts(
   const isOutside = (target: string): boolean =>
     !ofNoMachine.test(target) && !inside.hasAddress(hostOf(target), Number(target.split(':')[1]));
   const attempts = traces.flatMap(
-    ({ service, log, lookups = [], dialled = [], hasFailed = false }): readonly BlockedAttempt[] => {
+    ({ service, log, lookups = [], dialled = [], firstDomains = [], hasFailed = false }): readonly BlockedAttempt[] => {
       const lines = log.split('\n').map((line) => line.slice(0, lineLengthMax));
       const failures = lines.filter(isNetworkFailure).map((line) => failureIn(line, own));
-      const names = outsideNames([...lookups, ...failures.flatMap((one) => one.name ?? [])], own);
+      const isOfPeer = (name: string): boolean =>
+        firstDomains.some(
+          (domain) => name.endsWith(`.${domain}`) && own.has(name.slice(0, -domain.length - 1).toLowerCase()),
+        );
+      const names = outsideNames(
+        [...lookups.filter((name) => !isOfPeer(name)), ...failures.flatMap((one) => one.name ?? [])],
+        own,
+      );
       const addresses = [
         ...dialled.filter((target) => isOutside(target) || inside.guarded?.includes(hostOf(target)) === true),
         ...failures.flatMap((one) => one.addresses).filter(isOutside),

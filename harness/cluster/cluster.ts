@@ -26,6 +26,7 @@ import { AdminPorts } from './admin-ports.ts';
 import { explainRefusal, searchedLines } from './blocked-attempts.ts';
 import { ClusterAssertions } from './cluster-assertions.ts';
 import { CostSampler } from './costs/cost-sampler.ts';
+import { EngineError } from './docker/engine-error.ts';
 import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
 import { NodeFaultInjector } from './injectors/node-fault-injector.ts';
 import { logTail } from './log-file.ts';
@@ -81,14 +82,14 @@ export async function startCluster(parts: NodeClusterParts, signal: AbortSignal)
     return cluster;
   } catch (error) {
     if (error instanceof UsageError && !(error instanceof RefusedCluster))
-      explainRefusal(error, await (cluster?.blockedAttempts() ?? attemptsOf(parts.driver, [])));
+      explainRefusal(error, await (cluster?.blockedAttempts() ?? attemptsOf(parts.driver, [])).catch(() => []));
     if (cluster === null) await parts.beforeRemoval?.();
     await (cluster?.[Symbol.asyncDispose]() ?? remove());
     throw error;
   }
 }
 
-/** They only explain a failure. If a container is missing, the watch of the engine tells that. */
+/** If a container is missing, the watch of the engine tells that. @throws EngineError, because an unseen attempt could explain a crash */
 async function attemptsOf(driver: ClusterDriver, nodes: readonly Node[]): Promise<readonly BlockedAttempt[]> {
   const logOf = async (name: string): Promise<string> => {
     const node = nodes.find((one) => one.node === name);
@@ -96,7 +97,11 @@ async function attemptsOf(driver: ClusterDriver, nodes: readonly Node[]): Promis
     await node.logTail(); // it saves the log
     return logTail(node.driver.files.log, searchedLines).catch(() => ''); // a node that never ran has none
   };
-  return (await driver.blockedAttempts?.(logOf).catch(() => [])) ?? [];
+  const unlessOfEngine = (error: unknown): readonly BlockedAttempt[] => {
+    if (error instanceof EngineError && ![404, 409].includes(error.statusCode ?? 0)) throw error;
+    return [];
+  };
+  return (await driver.blockedAttempts?.(logOf).catch(unlessOfEngine)) ?? [];
 }
 
 /** A cluster of real nodes, for every driver. */

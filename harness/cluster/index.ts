@@ -43,7 +43,9 @@ export { engineWithVirtualRuns } from './docker/controller/engine-with-virtual-r
 export { runInController } from './docker/controller/run-in-controller.ts';
 export { DockerEnvironment } from './docker/docker-environment.ts';
 export { type Engine, engineOrThrow } from './docker/engine.ts';
+export { runLabel } from './docker/labels.ts';
 export { missingTunnels } from './docker/relay/relayed-links.ts';
+export { runInContainer } from './docker/run-in-container.ts';
 export { TaggedImages } from './docker/tagged-images.ts';
 export {
   checkedEnvironment,

@@ -13,7 +13,6 @@ import type { EngineClusterParts } from '../docker/docker-cluster.ts';
 import { filteredSilence } from '../docker/filtered-silence.ts';
 import { clusterLabel } from '../docker/labels.ts';
 import { LinkFilter } from '../docker/link-filter.ts';
-import { guardOwnContainer } from '../docker/network-guard.ts';
 import { reachLabelled } from '../docker/reach-containers.ts';
 import { recordImages } from '../docker/record-images.ts';
 import { tunnelPort } from '../docker/relay/packet-relay.ts';
@@ -105,7 +104,6 @@ export class ExternalCluster implements ClusterDriver {
         if (joined !== null) this.#joined.push({ network, joined });
       }
     }
-    await guardOwnContainer({ docker, name, labels: this.#parts.labels, toolImage: image, packetFilter, signal });
     try {
       await system.look?.watch(
         watched.map((network) => watchedContainer(network, watched, secrets)),

@@ -1,10 +1,17 @@
 import type Docker from 'dockerode';
 import { UsageError } from '#foundation';
 import { allOrFirstFailure } from '../cluster.ts';
+import { defaultRoute } from '../docker/closed-network.ts';
 import { refusalStatus } from '../docker/engine.ts';
 import { startNameServer } from '../docker/name-server.ts';
-import { type GuardStart, guardMachine } from '../docker/network-guard.ts';
-import { createNetwork, createRunNetwork, type NetworkRequest, type SubnetConfig } from '../docker/run-network.ts';
+import { type GuardStart, guardNetworks } from '../docker/network-guard.ts';
+import {
+  createNetwork,
+  createRunNetwork,
+  type NetworkAccess,
+  type NetworkRequest,
+  type SubnetConfig,
+} from '../docker/run-network.ts';
 import { overlaps } from '../docker/subnet.ts';
 import { closedProject, withNameServers } from './closed-project.ts';
 import { type AddressPool, type ComposeFile, networksOf } from './compose-file.ts';
@@ -38,7 +45,7 @@ export async function createProjectNetworks(
     networks[key] = { name, addresses: fixed };
     if (nameServer !== undefined) servers.push({ key, network: name, address: nameServer });
   }
-  await allOrFirstFailure([startNameServer(servers, start), guardMachine(start)]);
+  await allOrFirstFailure([startNameServer(servers, start), ...(start.reachesOutside ? [] : [guardNetworks(start)])]);
   return { networks, file: withNameServers(file, new Map(servers.map(({ key, address }) => [key, address]))) };
 }
 
@@ -54,14 +61,19 @@ async function networkOfProject(
   { docker, name, labels, reachesOutside }: NetworksStart,
 ): Promise<ProjectAddresses> {
   const network = file.networks?.[key];
-  const ofFile = network?.internal === true ? 'internal' : 'open';
-  const access = reachesOutside ? ofFile : 'closed';
+  const ofRun = reachesOutside ? 'open' : 'closed';
+  // It gives no default route, so a service that is in another network too takes its own address from that one.
+  const access = network?.internal === true ? 'internal' : ofRun;
   const addressesIn = (pool: AddressPool): ProjectAddresses =>
     (reachesOutside ? projectAddresses : closedAddresses)(file, { key, pool, path });
   const given = fixedPool(network);
   if (given !== undefined) {
     const addresses = addressesIn(given);
-    await createFixedNetwork(docker, { name, labels, access, config: engineConfig(addresses.pool) }, { key, path });
+    await createFixedNetwork(
+      docker,
+      { name, labels, access, config: engineConfig(addresses.pool, access) },
+      { key, path },
+    );
     return addresses;
   }
   if (Object.values(file.services).some((service) => networksOf(service)[key]?.ipv4_address !== undefined)) {
@@ -71,13 +83,18 @@ async function networkOfProject(
   }
   const configOf = (subnet: string): SubnetConfig => {
     const { ip_range: _ofReplicas, ...pool } = addressesIn({ subnet }).pool;
-    return engineConfig(pool);
+    return engineConfig(pool, access);
   };
   const { subnet } = await createRunNetwork(docker, { name, labels, access, configOf });
   return addressesIn({ subnet });
 }
 
-function engineConfig({ subnet, gateway, ip_range: range, aux_addresses: reserved }: AddressPool): SubnetConfig {
+function engineConfig(
+  { subnet, gateway, ip_range: range, aux_addresses: all }: AddressPool,
+  access: NetworkAccess,
+): SubnetConfig {
+  const { [defaultRoute]: _route, ...ofFile } = all ?? {};
+  const reserved = access === 'internal' ? ofFile : all;
   return {
     Subnet: subnet,
     ...(gateway !== undefined && { Gateway: gateway }),

@@ -2,6 +2,7 @@ import { errorLine, NoRoute } from '#foundation';
 import { composeRemedy, findCompose } from '../compose/compose-command.ts';
 import type { Requirement } from '../requirement.ts';
 import { type Engine, findEngine, isEngine } from './engine.ts';
+import { engineRemedy } from './engine-error.ts';
 import { ensureNodeImage } from './node-image.ts';
 import { workingPacketFilter } from './packet-filter.ts';
 import { reachContainers } from './reach-containers.ts';
@@ -65,7 +66,7 @@ async function checkBasics(
     const trial: Trial = (origin, success) =>
       tryCluster({ origin, image, signal: AbortSignal.any([signal, AbortSignal.timeout(trialTimeoutMs)]) }).then(
         () => ({ what: success.what, state: 'ok', detail: success.detail }),
-        (error: unknown) => ({ what: success.what, state: 'absent', detail: errorLine(error) }),
+        (error: unknown) => ({ what: success.what, state: 'absent', detail: complaintIn(error) }),
       );
     const detail = 'started two nodes in a closed network; a partition and a kill took effect';
     const cluster = await trial('image', { what: clusterName, detail });
@@ -77,7 +78,7 @@ async function checkBasics(
             { what, state: 'ok', detail: `${error.fact}, so commands with --system move into a container` },
             { what: clusterName, state: 'untried', detail: 'it can start only from that container' },
           ]
-        : [{ what, state: 'absent', detail: errorLine(error) }];
+        : [{ what, state: 'absent', detail: complaintIn(error) }];
     return { basics: [...basics, ...rest], trial: null };
   }
 }
@@ -89,4 +90,8 @@ async function checkCompose(trial: Trial | null): Promise<Requirement> {
   const name = `${[found.file, ...found.args].join(' ')} ${found.version}`;
   if (trial === null) return { what, state: 'untried', detail: `${name}; no cluster could be started from here` };
   return trial('compose', { what, detail: `${name} built and started two services` });
+}
+
+function complaintIn(error: unknown): string {
+  return errorLine(error).replaceAll(` ${engineRemedy}`, '');
 }

@@ -11,6 +11,7 @@ import { testFolder } from '#foundation/testing';
 import type { Cluster } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { loadDefinition } from '#systems';
+import { containerOutput } from './container-output.ts';
 import { DockerEnvironment } from './docker-environment.ts';
 import { engineOrThrow } from './engine.ts';
 import { ensureNodeImage } from './node-image.ts';
@@ -105,7 +106,11 @@ describe('the networks of a Compose file', { tags: ['docker', 'compose'] }, () =
 
       // Without the guard the same calls arrive, so it is the guard that has stopped them.
       expect(rulesOfMachine()).toContain(bridge);
-      await (await containerOf(/-guard$/)).stop();
+      // Two commands may stop it at the same time.
+      const guard = await containerOf(/-guard$/);
+      await guard.kill({ signal: 'SIGTERM' });
+      await guard.kill({ signal: 'SIGTERM' }).catch(() => undefined);
+      await guard.wait();
       expect(rulesOfMachine()).not.toContain(bridge);
       expect(await callFrom(container, [address, machine], port)).toEqual([address, machine].toSorted());
       expect(reachedAt).toContain('a datagram');
@@ -121,6 +126,26 @@ describe('the networks of a Compose file', { tags: ['docker', 'compose'] }, () =
     };
     for (const bridge of [await bridgeOfRun(true), await bridgeOfRun(false)])
       expect(rulesOfMachine()).not.toContain(bridge);
+  });
+
+  test('keep the default route out of an internal network, and take no lookup of a peer for an attempt', async () => {
+    const serve = `dns.lookup("db", () => { const socket = dgram.createSocket("udp4"); socket.connect(9, "192.0.2.1", () => {
+      console.log(socket.address().address); http.createServer((_, answer) => answer.end()).listen(8080); }); })`;
+    const common = { image: await image(), networks: ['back', 'front'] };
+    const web = {
+      ...common,
+      entrypoint: ['node', '-e', serve],
+      dns_search: ['corp.invalid'],
+      dns_opt: ['ndots:1'],
+      depends_on: ['db'],
+    };
+    const services = { web, db: { ...common, entrypoint: ['sleep', '600'] } };
+    await using cluster = await start({}, { services, networks: { back: { internal: true }, front: {} } });
+    const container = await containerOf(/[-_]web[-_]1$/);
+    const networks = Object.entries((await container.inspect()).NetworkSettings.Networks);
+    const own = (await containerOutput(container, {})).trim();
+    expect(networks.find(([, { IPAddress }]) => IPAddress === own)?.[0]).toMatch(/-front$/);
+    expect(await cluster.blockedAttempts?.()).toEqual([]);
   });
 
   test('are named if a service retries without a word until its start times out', async () => {

@@ -7,6 +7,7 @@ import type { Secrets } from '#foundation';
 import type { BlockedAttempt } from '#interfaces';
 import { blockedAttempts } from '../blocked-attempts.ts';
 import { hostNames } from '../compose/host-names.ts';
+import { containerFile } from './container-file.ts';
 import { ownContainer } from './controller/own-container.ts';
 import { clusterLabel } from './labels.ts';
 import { askedNames } from './name-server.ts';
@@ -23,11 +24,8 @@ export type ClosedService = Readonly<{
 /** The engine takes the default route from the reserved address with this name. */
 export const defaultRoute = 'DefaultGatewayIPv4';
 
-export async function closedNetworksOf(docker: Docker, name: string): Promise<readonly Docker.NetworkInspectInfo[]> {
-  const networks = await docker.listNetworks({ filters: { label: [`${clusterLabel}=${name}`] } });
-  return networks.filter(({ IPAM }) =>
-    IPAM?.Config?.some((pool: Pool) => defaultRoute in (pool.AuxiliaryAddresses ?? {})),
-  );
+export function networksOfCluster(docker: Docker, name: string): Promise<readonly Docker.NetworkInspectInfo[]> {
+  return docker.listNetworks({ filters: { label: [`${clusterLabel}=${name}`] } });
 }
 
 /** What the services in the closed networks of the cluster `name` have tried to reach. Its containers have to exist. */
@@ -38,7 +36,7 @@ export async function attemptsInCluster(
   if (services.length === 0) return [];
   const [asked, networks, controller, seen] = await Promise.all([
     askedNames(docker, name),
-    closedNetworksOf(docker, name),
+    networksOfCluster(docker, name),
     ownContainer(docker),
     Promise.all(
       services.map(async (one) => ({
@@ -51,18 +49,18 @@ export async function attemptsInCluster(
   ]);
   const all = seen.map(({ inspected }) => inspected);
   const pools = networks.flatMap(({ IPAM }): readonly Pool[] => IPAM?.Config ?? []);
-  const traces = seen.map(({ inspected, ...one }) => {
-    // A container that has ended has only the address of its next start.
-    const own = Object.values<Endpoint>(inspected.NetworkSettings.Networks).map(
-      ({ IPAddress, IPAMConfig }) => IPAddress || IPAMConfig?.IPv4Address,
-    );
-    const hasFailed = inspected.State.ExitCode !== 0;
-    return {
-      ...one,
-      hasFailed,
-      lookups: asked.flatMap(({ sender, name: host }) => (own.includes(sender) ? host : [])),
-    };
-  });
+  const traces = await Promise.all(
+    seen.map(async ({ inspected, ...one }) => {
+      // A container that has ended has only the address of its next start.
+      const own = Object.values<Endpoint>(inspected.NetworkSettings.Networks).map(
+        ({ IPAddress, IPAMConfig }) => IPAddress || IPAMConfig?.IPv4Address,
+      );
+      const hasFailed = inspected.State.ExitCode !== 0;
+      const lookups = asked.flatMap(({ sender, name: host }) => (own.includes(sender) ? host : []));
+      const firstDomains = lookups.length === 0 ? [] : await firstDomainsOf(docker.getContainer(inspected.Id));
+      return { ...one, hasFailed, lookups, firstDomains };
+    }),
+  );
   const hasAddress = (address: string): boolean =>
     pools.some(
       (pool) => overlaps(pool.Subnet ?? '', `${address}/32`) && pool.AuxiliaryAddresses?.[defaultRoute] !== address,
@@ -70,6 +68,13 @@ export async function attemptsInCluster(
   const joined = Object.values<Endpoint>(controller?.NetworkSettings.Networks ?? {}).map(({ IPAddress }) => IPAddress);
   const guarded = [...pools.flatMap(({ Gateway }) => Gateway ?? []), ...joined];
   return blockedAttempts(traces, { names: all.flatMap((one) => hostNames(one, all)), hasAddress, guarded }, secrets);
+}
+
+/** As in `ServiceTraces`. The engine writes `ndots:0` unless the user or the machine has another value. */
+async function firstDomainsOf(container: Docker.Container): Promise<readonly string[]> {
+  const settings = await containerFile(container, '/etc/resolv.conf').then(String, () => '');
+  const isBareFirst = /^options\b.*\bndots:0\b/m.test(settings);
+  return isBareFirst ? [] : (/^search\s+(.*)/m.exec(settings)?.[1]?.match(/\S*[^\s.]/g) ?? []);
 }
 
 type Pool = Readonly<{

@@ -1,9 +1,10 @@
 import type Docker from 'dockerode';
+import { errorMessage } from '#foundation';
 import type { Exit, System } from '#interfaces';
 import type { StopRule } from '../drivers.ts';
 import { stopSignalOf } from '../images/image-settings.ts';
 import type { NodeLife } from '../injectors/faulty-node.ts';
-import { unlessRefused } from './engine.ts';
+import { refusalStatus, unlessRefused } from './engine.ts';
 import { requestOwn } from './own-requests.ts';
 
 /** The engine's information about a container's process. */
@@ -78,7 +79,14 @@ export function signalContainer(
 ): Promise<void> {
   const notRunning = [404, 409, 500];
   if (isOneProcess || (name !== 'SIGSTOP' && name !== 'SIGCONT'))
-    return requestOwn(container, 'kill', notRunning, () => container.kill({ signal: name }));
+    return requestOwn(container, 'kill', [404, 409], () => container.kill({ signal: name })).catch(
+      async (error: unknown) => {
+        // Engines also answer with 500 if the container has just ended, or is slow to die.
+        if (refusalStatus(error) !== 500) throw error;
+        const isEnding = /not running|already finished|no such process|exit event|paused/i.test(errorMessage(error));
+        if (!isEnding && (await containerLife(container)) !== null) throw error;
+      },
+    );
   if (name === 'SIGSTOP') return requestOwn(container, 'pause', notRunning, () => container.pause());
   return unlessRefused(notRunning, () => container.unpause());
 }

@@ -20,7 +20,7 @@ import type { PacketFilter } from './holder/protocol.ts';
 import { Holder, type HolderParts } from './holder.ts';
 import { LinkFilter } from './link-filter.ts';
 import { startNameServer } from './name-server.ts';
-import { guardMachine, guardOwnContainer } from './network-guard.ts';
+import { guardNetworks } from './network-guard.ts';
 import { openProxiedLinks, reachProxiedLinks } from './proxied-links.ts';
 import { recordImages, recordVersions } from './record-images.ts';
 import { tunnelPort } from './relay/packet-relay.ts';
@@ -100,8 +100,7 @@ export class DockerCluster implements ClusterDriver {
     await allOrFirstFailure<unknown>([
       starting,
       startNameServer(servers, helpers),
-      guardMachine(helpers),
-      guardOwnContainer(helpers),
+      ...(closed === null ? [] : [guardNetworks(helpers)]),
     ]);
     const holders = await starting;
     this.#hasShell = await eachImage(

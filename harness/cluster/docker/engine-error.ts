@@ -33,13 +33,13 @@ export function engineWords(error: unknown): string {
     .replace(/[.\s]+$/, '');
 }
 
-const remedy = '"ballotproof doctor" shows what works with this engine.';
+export const engineRemedy = '"ballotproof doctor" shows what works with this engine.';
 
 function inPlainWords(error: Error & Readonly<{ statusCode?: number }>, purpose: string): Error {
   if (error.name === 'AbortError') return error;
   const outcome = error.statusCode === undefined ? 'has not answered' : 'has refused';
   return new EngineError(
-    `the container engine ${outcome} ${purpose} (${engineWords(error)}). ${remedy}`,
+    `the container engine ${outcome} ${purpose} (${engineWords(error)}). ${engineRemedy}`,
     error.statusCode,
   );
 }
@@ -51,6 +51,15 @@ const subjects: Readonly<Record<string, string>> = {
   images: 'an image',
   exec: 'a command in a container',
   build: 'a build',
+  events: 'its events',
+};
+
+const verbs: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(['create', 'start', 'stop', 'restart', 'kill', 'pause', 'unpause'].map((verb) => [verb, verb])),
+  exec: 'run a command in',
+  logs: 'read the output of',
+  wait: 'wait for',
+  attach: 'attach to',
 };
 
 /** Such as `a request to create a network`. */
@@ -58,7 +67,6 @@ function purposeOf({ method, path }: Request): string {
   const [kind = '', ...rest] = path.replace(/^\/|\?.*$/g, '').split('/');
   const subject = subjects[kind];
   if (subject === undefined) return 'a request';
-  const verb =
-    method === 'DELETE' ? 'remove' : /^(?:create|start|stop|restart|kill|(?:un)?pause)$/.exec(rest.at(-1) ?? '')?.[0];
+  const verb = method === 'DELETE' ? 'remove' : verbs[rest.at(-1) ?? ''];
   return verb === undefined ? `a request about ${subject}` : `a request to ${verb} ${subject}`;
 }

@@ -126,8 +126,10 @@ export function agentLines(docker: Docker, stream: NodeJS.ReadWriteStream): Agen
 }
 
 /** Attaches to the agent in `container`, before the container starts. */
-export function agentStream(container: Docker.Container): Promise<NodeJS.ReadWriteStream> {
-  return container.attach({ stream: true, stdin: true, stdout: true, stderr: true, hijack: true });
+export async function agentStream(container: Docker.Container): Promise<NodeJS.ReadWriteStream> {
+  const stream = await container.attach({ stream: true, stdin: true, stdout: true, stderr: true, hijack: true });
+  stream.write('\n'); // behind a proxy, the body of this request may reach the agent
+  return stream;
 }
 
 /** The container options for the agent. It reads requests from standard input, which stays open. */

@@ -1,12 +1,12 @@
 /**
  * A guard keeps the containers of closed networks from a machine that has an address there. Its rules stand in the packet filter of that
- * machine, where no service can change them, and match only the interfaces of these networks. They last as long as the guard runs.
+ * machine, where no service can change them, and match only the packets of these networks. They last as long as the guard runs.
  */
-import { networkInterfaces } from 'node:os';
 import type Docker from 'dockerode';
 import { OperatingError } from '#foundation';
 import type { Address } from '#interfaces';
-import { closedNetworksOf } from './closed-network.ts';
+import { allOrFirstFailure } from '../cluster.ts';
+import { networksOfCluster } from './closed-network.ts';
 import { ownContainer } from './controller/own-container.ts';
 import { unlessRefused } from './engine.ts';
 import { filterRights } from './filter-rights.ts';
@@ -14,7 +14,6 @@ import type { PacketFilter } from './holder/protocol.ts';
 import { clusterLabel } from './labels.ts';
 import { runInContainer } from './run-in-container.ts';
 import { readyLine, startHelper } from './start-helper.ts';
-import { overlaps } from './subnet.ts';
 
 export type GuardStart = Readonly<{
   docker: Docker;
@@ -32,27 +31,28 @@ const stopSeconds = 20;
 /**
  * Only answers come in, and nothing is routed on. TCP is judged by its flags, so that no fault of a connection is changed. The table `mangle`
  * comes before that of Docker and of firewalls, and accepts nothing for them. A guard that was killed leaves its rules, so each guard also removes
- * those of interfaces that are gone.
+ * those of bridges that are gone. Each of `LINKS` is a bridge or a subnet.
  */
 const script = `set -e
 lift() {
   for tool in iptables ip6tables; do
     for link in $($tool-$FILTER-save -t mangle 2>/dev/null | sed -n 's/.*--comment "*ballotproof:\\([^ "]*\\).*/\\1/p' | sort -u); do
-      case " $LINKS " in *" $link "*) ;; *) ! grep -q "^ *$link:" /proc/net/dev || continue ;; esac
-      { echo '*mangle'; $tool-$FILTER-save -t mangle | sed -n "/ballotproof:$link[ \\"]/s/^-A/-D/p"; echo COMMIT; } |
+      case " $LINKS :$link" in *" $link "*) ;; *:br-*) ! grep -q "^ *$link:" /proc/net/dev || continue ;; *) continue ;; esac
+      { echo '*mangle'; $tool-$FILTER-save -t mangle | sed -n "\\|ballotproof:$link[ \\"]|s/^-A/-D/p"; echo COMMIT; } |
         $tool-$FILTER-restore --wait --noflush 2>/dev/null || true
     done
   done
 }
-trap lift EXIT
-trap 'exit 0' TERM INT
+trap 'trap "" TERM INT; lift' EXIT
+trap 'trap "" TERM INT; exit 0' TERM INT
 lift
 for link in $LINKS; do
-  own="-i $link -m comment --comment ballotproof:$link"
+  case $link in br-*) from="-i $link" away="! -o $link" ;; *) from="! -i lo -s $link" away= ;; esac
+  own="$from -m comment --comment ballotproof:$link"
   for tool in iptables $(! grep -qs 0 /proc/sys/net/ipv6/conf/$link/disable_ipv6 || echo ip6tables); do
     $tool-$FILTER-restore --wait --noflush <<RULES
 *mangle
--I FORWARD $own ! -o $link -j DROP
+-I FORWARD $own $away -j DROP
 -I INPUT $own -j DROP
 -I INPUT $own -m conntrack --ctstate ESTABLISHED,RELATED -j ACCEPT
 -I INPUT $own -p tcp ! --tcp-flags SYN,ACK SYN -j ACCEPT
@@ -63,30 +63,28 @@ done
 echo ${readyLine}
 sleep infinity & wait`;
 
-/** Guards the machine of the engine against the closed networks of a cluster. Call it before a service starts. @throws OperatingError */
-export async function guardMachine(start: GuardStart): Promise<void> {
-  const bridges = (await closedNetworksOf(start.docker, start.name)).map(({ Id }) => `br-${Id.slice(0, 12)}`);
-  await startGuard({ role: 'guard', network: 'host', links: bridges }, start);
-}
-
-/** Does the same for the container of this process, if that has joined the networks. @throws OperatingError */
-export async function guardOwnContainer(start: GuardStart): Promise<void> {
-  const own = await ownContainer(start.docker);
-  if (own === null || own.HostConfig.NetworkMode === 'host') return;
-  const pools = (await closedNetworksOf(start.docker, start.name)).flatMap(({ IPAM }) => IPAM?.Config ?? []);
-  const isInside = (address: string): boolean => pools.some(({ Subnet = '' }) => overlaps(Subnet, `${address}/32`));
-  const links = Object.entries(networkInterfaces()).flatMap(([link, addresses = []]) =>
-    addresses.some(({ address }) => isInside(address)) ? link : [],
-  );
-  await startGuard({ role: 'guard-of-clients', network: `container:${own.Id}`, links }, start);
+/**
+ * Guards the machine of the engine against the networks of a cluster, and also the container of this process, which may join them later. Call
+ * it before a service starts. @throws OperatingError
+ */
+export async function guardNetworks(start: GuardStart): Promise<void> {
+  const [networks, own] = await Promise.all([networksOfCluster(start.docker, start.name), ownContainer(start.docker)]);
+  const bridges = networks.map(({ Id }) => `br-${Id.slice(0, 12)}`);
+  const subnets = networks.flatMap(({ IPAM }) => IPAM?.Config?.flatMap(({ Subnet }) => Subnet ?? []) ?? []);
+  const hasOwnNetwork = own !== null && own.HostConfig.NetworkMode !== 'host';
+  await allOrFirstFailure([
+    startGuard({ role: 'guard', network: 'host', links: bridges }, start),
+    ...(hasOwnNetwork
+      ? [startGuard({ role: 'guard-of-clients', network: `container:${own.Id}`, links: subnets }, start)]
+      : []),
+  ]);
 }
 
 /** Lets the containers of the cluster `name` send datagrams to a socket of this process. */
 export async function admitDatagrams(docker: Docker, name: string, { host, port }: Address): Promise<void> {
-  const rule = `-i $link -m comment --comment ballotproof:$link -p udp -d ${host} --dport ${port} -j ACCEPT`;
-  const command = `set -e; for link in $LINKS; do iptables-$FILTER --wait -t mangle -I INPUT ${rule}; done`;
+  const rule = `-m comment --comment ballotproof:\${LINKS%% *} -p udp -d ${host} --dport ${port} -j ACCEPT`;
   for (const { Id } of await docker.listContainers({ filters: { label: [`${clusterLabel}=${name}`, guardLabel] } }))
-    await runInContainer(docker.getContainer(Id), command, {});
+    await runInContainer(docker.getContainer(Id), `iptables-$FILTER --wait -t mangle -I INPUT ${rule}`, {});
 }
 
 export function isGuard({ Labels }: Docker.ContainerInfo): boolean {
