@@ -20,6 +20,7 @@ const engineCodes: readonly string[] = [
   'NETWORK_NOT_CLOSED',
   'CONTAINER_NOT_STARTED',
   'CONTAINERS_NOT_REACHABLE',
+  'CONTROLLER_FAILED',
   'HOLDER_FAILED',
   'TUNNEL_FAILED',
 ];

@@ -125,11 +125,25 @@ export function agentLines(docker: Docker, stream: NodeJS.ReadWriteStream): Agen
   return { input: stream, output, ended };
 }
 
-/** Attaches to the agent in `container`, before the container starts. */
-export async function agentStream(container: Docker.Container): Promise<NodeJS.ReadWriteStream> {
-  const stream = await container.attach({ stream: true, stdin: true, stdout: true, stderr: true, hijack: true });
-  stream.write('\n'); // behind a proxy, the body of this request may reach the agent
-  return stream;
+/**
+ * Attaches to the agent in `container`, before the container starts. The client library would repeat the options as a body, which can reach
+ * the agent's input if the engine is behind a proxy.
+ */
+export function agentStream(container: Docker.Container): Promise<NodeJS.ReadWriteStream> {
+  const request = {
+    path: `/containers/${container.id}/attach?`,
+    method: 'POST',
+    isStream: true,
+    hijack: true,
+    file: Buffer.alloc(0),
+    statusCodes: { 200: true },
+    options: { stream: true, stdin: true, stdout: true, stderr: true },
+  };
+  return new Promise((resolve, reject) => {
+    (container.modem as Docker['modem']).dial(request, (error, stream) =>
+      error === null ? resolve(stream as NodeJS.ReadWriteStream) : reject(error),
+    );
+  });
 }
 
 /** The container options for the agent. It reads requests from standard input, which stays open. */

@@ -9,7 +9,6 @@ const [packetFilter = 'nft'] = process.argv.slice(2);
 setInterval(() => void noteUnanswered(), 500).unref();
 
 createInterface({ input: process.stdin }).on('line', (line) => {
-  if (!line.startsWith('{"id":')) return; // see `agentStream`
   void answerLine(JSON.parse(line) as HolderRequest, (request) => performOnNetwork(request, packetFilter)).then(
     (answer) => process.stdout.write(answer),
   );
