@@ -7,7 +7,11 @@ import { StandInEngine } from '../docker/testing/stand-in-engine.ts';
 import { buildImage } from './compose-build.ts';
 
 /** Builds with a Compose that runs `withBuildKit` or `without`. Returns the error, and the value of DOCKER_BUILDKIT in each call. */
-async function tried(withBuildKit: string, without: string): Promise<readonly [string | null, string]> {
+async function tried(
+  withBuildKit: string,
+  without: string,
+  keys: object = {},
+): Promise<readonly [string | null, string]> {
   const folder = standInDocker(
     `printf $DOCKER_BUILDKIT >>$here/calls; if [ $DOCKER_BUILDKIT = 1 ]; then ${withBuildKit}; else ${without}; fi`,
   );
@@ -17,7 +21,7 @@ async function tried(withBuildKit: string, without: string): Promise<readonly [s
   const file = { name: 'shop', services: {} };
   const project = { compose, paths: [], path: 'c.yml', folder, file, disabled: {}, variables: {} };
   const request = { ...(await engineOrThrow()), secrets: {}, store: '/store', signal: new AbortController().signal };
-  const error = await buildImage(folder, project, request).then(
+  const error = await buildImage({ context: folder, ...keys }, project, request).then(
     () => null,
     ({ message }: Error) => message.slice(message.indexOf('c.yml')),
   );
@@ -40,4 +44,10 @@ test("if the old builder fails too, Compose's own error comes first", async () =
 test('an error that only mentions buildx gets no second try', async () => {
   const said = 'failed to read /root/.docker/buildx/key';
   expect(await tried(`echo ${said}; exit 1`, 'true')).toEqual([`c.yml: ${said}`, '1']);
+});
+
+test('a builder that cannot give one build the image of another is refused', async () => {
+  const keys = { additional_contexts: { base: 'docker-image://base' }, 'x-bases': { base: '/base' } };
+  const [error] = await tried(oldPlugin, 'echo no support for additional contexts; exit 1', keys);
+  expect(error).toMatch(/^c.yml: a build needs base, which another service builds. That takes BuildKit/);
 });

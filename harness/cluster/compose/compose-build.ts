@@ -19,6 +19,8 @@ const timeoutMs = 1_800_000;
 
 /** What Compose or `docker` says if it cannot use BuildKit at all. */
 const noBuildKit = /buildx component is missing|requires buildx|buildx.* is required|buildkit not supported/i;
+/** What they say if they cannot give one build the result of another. */
+const noBases = /additional.contexts|service:base-\d/i;
 
 /**
  * Builds the image `ownImage(build)`, and starts nothing. Compose puts the names of the project and the service into an image, so those are
@@ -44,7 +46,13 @@ export async function buildImage(build: Build, project: UserProject, request: Co
       });
     await withAnyBuilder(perform)
       .catch((error: unknown) => {
-        throw error instanceof ComposeFailure ? new ComposeFailure(withoutStepKeys(error.message)) : error;
+        if (!(error instanceof ComposeFailure)) throw error;
+        const [base] = Object.entries(sources.contexts).find(([, place]) => typeof place !== 'string') ?? [];
+        throw new ComposeFailure(
+          base !== undefined && noBases.test(error.message)
+            ? `a build needs ${base}, which another service builds. That takes BuildKit and a current Compose; install them, or make it a stage of the same Dockerfile.`
+            : withoutStepKeys(error.message),
+        );
       })
       .catch(complainAbout(path))
       .catch(failAtImage);

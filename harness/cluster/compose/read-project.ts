@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { fileTextOrNull, isObject, type Secrets, suggestion, UsageError } from '#foundation';
 import type { ComposeVariables, ExternalNodes } from '#interfaces';
-import { withBaseBuilds } from './built-images.ts';
+import { withBaseBuilds } from './base-builds.ts';
 import { type ComposeCommand, complainAbout, composeOrThrow, runCompose } from './compose-command.ts';
 import { type ComposeFile, type ComposeService, instancesOf } from './compose-file.ts';
 import { parsedConfig } from './compose-text.ts';
@@ -99,7 +99,7 @@ async function askCompose(source: ProjectSource, secrets: Secrets, changed: Comp
   const services = Object.fromEntries(
     Object.entries(file.services)
       .filter(starts)
-      .map(([key, service]) => [key, withBaseBuilds(service, Object.fromEntries(all))]),
+      .map(([key, service]) => [key, withBaseBuilds(service, { name, services: Object.fromEntries(all) })]),
   );
   refuseWrongRestarts(services, path);
   for (const [service, count] of Object.entries(services).map(([key, one]) => [key, instancesOf(one)] as const))

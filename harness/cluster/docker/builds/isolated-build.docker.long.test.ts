@@ -86,6 +86,18 @@ describe('a build with BuildKit', { tags: ['docker', 'compose', 'buildkit'] }, (
     });
   });
 
+  test('begins with the image that another service builds now', async () => {
+    const image = `ballotproof-test:${randomUUID()}`;
+    const folder = write({
+      Dockerfile: `FROM ${image}\n`,
+      'base/Dockerfile': `${await from()}COPY source /program\n`,
+      'base/source': 'old',
+    });
+    await execa('docker', ['build', '--tag', image, join(folder, 'base')], { timeout: 120_000 });
+    const services = { base: { image, build: 'base' }, app: { build: '.' } };
+    expect(await read(await byCompose(write({ 'base/source': 'newer' }, folder), services))).toBe('newer');
+  });
+
   test('rests on the build of another service, and follows its sources and the rules beside its Dockerfile', async () => {
     const services = {
       tools: { build: { context: 'tools', dockerfile: 'own.Dockerfile' } },
