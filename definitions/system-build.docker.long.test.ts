@@ -18,7 +18,7 @@ test('the build of a Compose file follows the programs of its named images and i
   const replaceImage = async (program: string): Promise<void> => {
     await remove();
     const input = await tarOf([
-      { name: 'db', mode: 0o755, text: program, mtime: new Date() },
+      { name: 'db.war', mode: 0o644, text: program, mtime: new Date() },
       { name: 'var/log/install.json', text: randomUUID() },
     ]);
     await execa('docker', ['import', '-', image], { input });

@@ -17,8 +17,9 @@ import {
 import type { EndedRun, ImageSource, ProgramOrigin, SystemVersion } from '#interfaces';
 import type { Settings, SystemDefinition } from './definition.ts';
 import type { LoadedDefinition } from './definition-file.ts';
+import { countsInImage } from './nodes/image-files.ts';
 import { externalNodes } from './nodes/node-origins.ts';
-import { filesOfCommand, holdsCode, isFolder, isProgramOfImage, isSource, withImports } from './nodes/program-files.ts';
+import { filesOfCommand, holdsCode, isFolder, isSource, withImports } from './nodes/program-files.ts';
 import { sampleLaunch } from './nodes/sample-launch.ts';
 import type { Launch } from './nodes/shared-launch.ts';
 import { declaredRoles } from './roles/declared-roles.ts';
@@ -38,7 +39,7 @@ type Inputs = Readonly<{ files: readonly string[]; names: readonly string[] }>;
 
 /**
  * The `build` of a system, and the `version` of its package. The hash has contents only, and of an image that is built here only the inputs.
- * Another image counts with its programs. An image may be known only after a run, which pulls or builds it. @throws if the engine or Compose fails
+ * Another image counts with its files. An image may be known only after a run, which pulls or builds it. @throws if the engine or Compose fails
  */
 export async function systemBuild(
   { source, definition, isBundled = false }: LoadedDefinition,
@@ -135,7 +136,7 @@ function inputsOfProject({ paths, folder, file }: Awaited<ReturnType<typeof read
 
 /** Null: the engine does not have it. */
 async function identityOf(name: string, secrets: Secrets): Promise<string | null> {
-  return imageIdentity(await engineOrThrow(), name, { counts: isProgramOfImage, secrets });
+  return imageIdentity(await engineOrThrow(), name, { counts: countsInImage, secrets });
 }
 
 /** The images of containers that were running already, by node. Null: no run has recorded them. */
@@ -150,7 +151,7 @@ async function runningImages(run: EndedRun | undefined, secrets: Secrets): Promi
 /** A folder without sources counts like a missing one, because a program may have made it. */
 async function digestOf(path: string, secrets: Secrets): Promise<string | null> {
   if (path.endsWith('.tar') && !isFolder(path))
-    return archiveIdentity(path, { counts: isProgramOfImage, secrets }).catch(() => storedHash(path, secrets));
+    return archiveIdentity(path, { counts: countsInImage, secrets }).catch(() => storedHash(path, secrets));
   if (!isFolder(path)) return storedHash(path, secrets);
   const digest =
     fileTextOrNull(join(path, '.gitignore')) === '*\n'

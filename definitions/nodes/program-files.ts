@@ -46,12 +46,6 @@ export function wordsIn(script: string, start: string): readonly Word[] {
   });
 }
 
-/** Whether a file in an image is a program or configuration. Tools leave logs and caches there that differ with each build. */
-export function isProgramOfImage(path: string, mode: number): boolean {
-  if (/^\/var\/(?:log|cache|lib\/(?:apt|dpkg))\/|\/\.(?:cache|npm|git)\//.test(path)) return false;
-  return (mode & 0o100) !== 0 || [script, code, configuration].some((names) => names.test(path));
-}
-
 /** The real paths of `files` that exist, and of the programs that the scripts among them import or start. `root`: the project's folder. */
 export function withImports(files: readonly string[], root: string): readonly string[] {
   const real = (path: string): readonly string[] => orElse(() => [realpathSync(path)], []);

@@ -12,8 +12,8 @@ import { readArchive } from './image-archive.ts';
 import { notedFor, noteSource } from './image-cache.ts';
 import { imageSettings } from './image-settings.ts';
 
-/** `counts`: whether a file of the image does, by its absolute path and its mode. */
-export type IdentityChoice = Readonly<{ counts(path: string, mode: number): boolean; secrets: Secrets }>;
+/** `counts`: whether a file of the image does, by its absolute path. */
+export type IdentityChoice = Readonly<{ counts(path: string): boolean; secrets: Secrets }>;
 
 const answerTimeoutMs = 5000;
 const saveTimeoutMs = 600_000;
@@ -31,7 +31,7 @@ export async function imageIdentity(engine: Engine, name: string, choice: Identi
   const { RepoDigests, Metadata } = (await docker.getImage(id).inspect()) as Origin;
   // The containerd store gives each image a digest and a time, so nothing tells there that it was pulled.
   if ((RepoDigests ?? []).length > 0 && !(Date.parse(Metadata?.LastTagTime ?? '') > 0)) return id;
-  const source = JSON.stringify({ identity: id, secrets: Object.keys(choice.secrets) });
+  const source = JSON.stringify({ filesOf: id, secrets: Object.keys(choice.secrets) });
   const known = notedFor(source);
   if (known !== null) return known;
   using folder = new PrivateFolder(tmpdir(), tmpdir());
@@ -53,14 +53,14 @@ export async function archiveIdentity(path: string, { counts, secrets }: Identit
     for await (const entry of entries()) {
       const { name, type, mode, size, linkname } = entry.header;
       const inside = posix.join('/', name);
-      if (type === 'directory' || !counts(inside, mode)) {
+      if (type === 'directory' || !counts(inside)) {
         entry.resume();
         continue;
       }
       const digest = createHash('sha256');
       if (size > textBytesMax) for await (const chunk of entry) digest.update(chunk as Buffer);
       else digest.update(withoutSecrets((await buffer(entry)).toString('latin1'), secrets));
-      files.push(JSON.stringify([place, inside, linkname ?? '', digest.digest('hex')]));
+      files.push(JSON.stringify([place, inside, mode, linkname ?? '', digest.digest('hex')]));
     }
   return hash('sha256', [withoutSecrets(JSON.stringify(imageSettings(config)), secrets), ...files.sort()].join('\n'));
 }
