@@ -17,6 +17,11 @@ const strays: Files = {
   'server.log': 'started',
   'data/registers': '1',
   'store/register/1/definition.mjs': 'export default {}',
+  'store/register/1/plan.json': '{}',
+  'README.md': 'Shop',
+  'docs/site.css': 'a {}',
+  'regressions/lost.yaml': 'steps: []',
+  'night.yaml': 'tests: []',
   'results/.gitignore': '*\n',
   'results/register/1/project/server.py': 'old',
 };
@@ -55,6 +60,19 @@ test.each<[string, Files]>([
   ['process: exec sh start.sh {port}', { 'start.sh': 'exec "$(dirname "$0")/bin/server"', 'bin/server': 'ELF' }],
   ['process: exec go run ./cmd {port}', { 'cmd/main.go': 'main', 'raft/log.go': 'raft', 'go.mod': 'module' }],
   ['dockerfile: .', { Dockerfile: 'FROM scratch\nCOPY . /app', 'raft/log.c': 'int' }],
+  [
+    'dockerfile: .',
+    {
+      Dockerfile: 'FROM scratch\nRUN --mount=target=/src make',
+      'internal/store/wal.go': '',
+      'internal/target/a.swift': '',
+      'a.cxx': '',
+      'a.proto': '',
+      'CMakeLists.txt': '',
+      'build.gradle': '',
+      'pnpm-lock.yaml': '',
+    },
+  ],
   ['dockerfile: .', { Dockerfile: 'FROM scratch\nCOPY --chown=1 rules \\\n src/*.c ./', rules: 'a', 'src/a.c': 'int' }],
   [
     'dockerfile: .',

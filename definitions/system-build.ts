@@ -17,9 +17,9 @@ import {
 import type { EndedRun, ImageSource, ProgramOrigin, SystemVersion } from '#interfaces';
 import type { Settings, SystemDefinition } from './definition.ts';
 import type { LoadedDefinition } from './definition-file.ts';
-import { countsInImage } from './nodes/image-files.ts';
+import { countsInContext, countsInImage } from './nodes/image-files.ts';
 import { externalNodes } from './nodes/node-origins.ts';
-import { filesOfCommand, holdsCode, isFolder, isSource, withImports } from './nodes/program-files.ts';
+import { filesOfCommand, holdsCode, isFolder, isSource, realPathOrNull, withImports } from './nodes/program-files.ts';
 import { sampleLaunch } from './nodes/sample-launch.ts';
 import type { Launch } from './nodes/shared-launch.ts';
 import { declaredRoles } from './roles/declared-roles.ts';
@@ -34,8 +34,8 @@ export type BuiltNodes = Readonly<{
   run: EndedRun | undefined;
 }>;
 
-/** `names`: those of the images that are not built here. */
-type Inputs = Readonly<{ files: readonly string[]; names: readonly string[] }>;
+/** `names`: those of the images that are not built here. `copied`: those of `files` that a Dockerfile reads (default: none). */
+type Inputs = Readonly<{ files: readonly string[]; copied?: readonly string[]; names: readonly string[] }>;
 
 /**
  * The `build` of a system, and the `version` of its package. The hash has contents only, and of an image that is built here only the inputs.
@@ -65,7 +65,10 @@ export async function systemBuild(
   const packages = hasPackages ? versionsIn(run) : [];
   const running = external !== null && 'containers' in external ? await runningImages(run, secrets) : '';
   if ((hasPackages && packages.length === 0) || typeof running !== 'string' || (ids.includes(null) && !run)) return {};
-  const contents = await Promise.all(files.map((path) => digestOf(path, secrets)));
+  const copied = new Set(all.flatMap((one) => one.copied ?? []).map(realPathOrNull));
+  const contents = await Promise.all(
+    files.map((path) => digestOf(path, copied.has(path) ? countsInContext : isSource, secrets)),
+  );
   const parts = [...contents, ...ids, ...packages, running, isUnpacked ? settings['version'] : ''].flatMap(
     (part) => part || [],
   );
@@ -113,7 +116,10 @@ async function inputsOfNodes(
 }
 
 function inputsOfImage(image: ImageSource): Inputs {
-  if ('folder' in image) return { files: filesOfBuild(folderSources(image.folder)), names: [] };
+  if ('folder' in image) {
+    const copied = filesOfBuild(folderSources(image.folder));
+    return { files: copied, copied, names: [] };
+  }
   const named = 'name' in image ? [image.name] : [];
   return named[0]?.endsWith('.tar') === true ? { files: named, names: [] } : { files: [], names: named };
 }
@@ -130,7 +136,11 @@ function inputsOfProject({ paths, folder, file }: Awaited<ReturnType<typeof read
         (isSource(path) || /\.(?:ya?ml|json)$/.test(path)),
     );
     const copied = build === undefined ? [] : filesOfBuild(composeSources(build));
-    return { files: [...paths, ...own, ...copied], names: image === undefined || built.includes(image) ? [] : [image] };
+    return {
+      files: [...paths, ...own, ...copied],
+      copied,
+      names: image === undefined || built.includes(image) ? [] : [image],
+    };
   });
 }
 
@@ -149,14 +159,18 @@ async function runningImages(run: EndedRun | undefined, secrets: Secrets): Promi
 }
 
 /** A folder without sources counts like a missing one, because a program may have made it. */
-async function digestOf(path: string, secrets: Secrets): Promise<string | null> {
+async function digestOf(
+  path: string,
+  counts: (inside: string, top: string) => boolean,
+  secrets: Secrets,
+): Promise<string | null> {
   if (path.endsWith('.tar') && !isFolder(path))
     return archiveIdentity(path, { counts: countsInImage, secrets }).catch(() => storedHash(path, secrets));
   if (!isFolder(path)) return storedHash(path, secrets);
   const digest =
     fileTextOrNull(join(path, '.gitignore')) === '*\n'
       ? null
-      : await contextDigest(path, { store: 'store', counts: isSource }, secrets);
+      : await contextDigest(path, { store: 'store', counts: (inside) => counts(inside, path) }, secrets);
   return digest === hash('sha256', '') ? null : digest;
 }
 

@@ -62,11 +62,16 @@ export function withImports(files: readonly string[], root: string): readonly st
   return [...all];
 }
 
-/** Whether an entry of a folder may be a part of a build. A store ignores itself in Git, and has runs with their plans. */
+/** Whether an entry of a folder may be a part of a build. */
 export function isSource(path: string): boolean {
   if (/^(?:\..*|node_modules|target|venv|store)$/.test(basename(path))) return false;
   if (!isFolder(path)) return isProgram(path) || /\.(?:conf|cnf|cfg|ini|toml|properties)$/.test(path);
-  return fileTextOrNull(join(path, '.gitignore')) !== '*\n' && !existsSync(join(path, 'plan.json'));
+  return !isResults(path);
+}
+
+/** A store ignores itself in Git, and has runs with their plans. */
+export function isResults(folder: string): boolean {
+  return fileTextOrNull(join(folder, '.gitignore')) === '*\n' || existsSync(join(folder, 'plan.json'));
 }
 
 /** Whether a file is a program, a source or an image, or a folder has one. */
