@@ -1,6 +1,6 @@
 import { isAbsolute, resolve } from 'node:path';
-import { failAtImage, fileTextOrNull, isObject, type Secrets } from '#foundation';
-import { type BuildSources, withBases } from '../docker/builds/build-sources.ts';
+import { failAtImage, isObject, type Secrets } from '#foundation';
+import { type BuildSources, dockerfileAt, withBases } from '../docker/builds/build-sources.ts';
 import { type Isolation, isolatedBuild, withoutStepKeys } from '../docker/builds/isolated-build.ts';
 import type { Engine } from '../docker/engine.ts';
 import { basesKey, ownImage } from './built-images.ts';
@@ -78,10 +78,7 @@ export function composeSources(build: Build): BuildSources {
   });
   return {
     context,
-    dockerfile:
-      typeof inline === 'string'
-        ? { path: null, text: inline }
-        : { path, text: (isAbsolute(path) && fileTextOrNull(path)) || '' },
+    dockerfile: typeof inline === 'string' ? { path: null, text: inline } : dockerfileAt(path),
     args: isObject(args) ? args : {},
     contexts: Object.fromEntries(contexts),
     options,
@@ -97,7 +94,7 @@ function servicesFor(
   const all = withBases(sources);
   const nameOf = (one: BuildSources): string => (one === sources ? 'image' : `base-${all.indexOf(one)}`);
   const services = all.map((one) => {
-    const { args, dockerfile: copy } = isolation.of(one);
+    const { args, dockerfile: copy, skipsCache } = isolation.of(one);
     const dockerfile = copy ?? one.dockerfile.path;
     const contexts = Object.entries(one.contexts).map(
       ([name, place]) => [name, typeof place === 'string' ? place : `service:${nameOf(place)}`] as const,
@@ -107,6 +104,7 @@ function servicesFor(
       context: one.context,
       ...(dockerfile === null ? { dockerfile_inline: one.dockerfile.text } : { dockerfile }),
       args: { ...one.args, ...args },
+      ...(skipsCache && { no_cache: true }),
       ...(contexts.length > 0 && { additional_contexts: Object.fromEntries(contexts) }),
     };
     return [nameOf(one), { image: one === sources ? image : `${image}-${nameOf(one)}`, build, platform }] as const;

@@ -108,10 +108,11 @@ async function imageOfFolder(
   const build = ['build', '--build-arg', `BASE=${base}`];
   return heldImage(engine.docker, { repository: repositoryOf({ folder }), tag: ownTag(tagOf(folder)) }, (name) =>
     isolatedBuild(engine.docker, { sources, store }, async (isolation) => {
-      const { args, dockerfile } = isolation.of(sources);
+      const { args, dockerfile, skipsCache } = isolation.of(sources);
       const own = [
         ...Object.entries(args).flatMap((arg) => ['--build-arg', arg.join('=')]),
         ...(dockerfile === null ? [] : ['--file', dockerfile]),
+        ...(skipsCache ? ['--no-cache'] : []),
       ];
       const named = ['--force-rm', '--label', `${label.name}=${label.value}`, '--tag', name];
       const variables = { ...engine.variables, ...isolation.variables };

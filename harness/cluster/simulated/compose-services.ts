@@ -14,6 +14,7 @@ import { type ProjectSource, readProject, type UserProject } from '../compose/re
 import { serviceVariants } from '../compose/service-variants.ts';
 import { withoutSideServices } from '../compose/side-services.ts';
 import { imageId } from '../docker/build-image.ts';
+import { dockerfileAt } from '../docker/builds/build-sources.ts';
 import { contextDigest } from '../images/context-digest.ts';
 import { type ExportRequest, exportedImage, madeImage } from '../images/exported-image.ts';
 import type { UnpackedImage } from '../images/image-cache.ts';
@@ -216,7 +217,7 @@ async function sourceOf(build: NonNullable<ComposeService['build']>, store: stri
     [basesKey]: bases,
     ...options
   }: Exclude<typeof build, string> = typeof build === 'string' ? { context: build } : build;
-  const path = resolve(context, dockerfile);
+  const { path } = dockerfileAt(resolve(context, dockerfile));
   const files = isAbsolute(context)
     ? [await contextDigest(context, { store, dockerfile: path }), await fileHash(path).catch(() => null)]
     : [context, dockerfile];

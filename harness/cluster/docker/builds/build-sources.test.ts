@@ -1,5 +1,8 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type BuildSources, buildReads, filesOfBuild } from './build-sources.ts';
+import { testFolder } from '#foundation/testing';
+import { type BuildSources, buildReads, filesOfBuild, folderSources } from './build-sources.ts';
 
 function sourcesOf(text: string, more: Partial<BuildSources> = {}): BuildSources {
   return { context: '/app', dockerfile: { path: null, text }, args: {}, contexts: {}, options: {}, ...more };
@@ -41,4 +44,10 @@ test.each([
   sourcesOf('COPY --from=far a /', { contexts: { far: 'https://example.test/kv.git' } }),
 ])('a build that fetches sources is remote: %j', (sources) => {
   expect(buildReads(sources).isRemote).toBe(true);
+});
+
+test('a Dockerfile may have its name in small letters', () => {
+  const folder = testFolder('sources-');
+  writeFileSync(join(folder, 'dockerfile'), 'COPY a /');
+  expect(filesOfBuild(folderSources(folder))).toContain(join(folder, 'a'));
 });

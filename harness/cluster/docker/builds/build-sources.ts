@@ -17,8 +17,16 @@ export type BuildSources = Readonly<{
 
 /** Those of the Dockerfile in a folder. */
 export function folderSources(folder: string, args: BuildSources['args'] = {}): BuildSources {
-  const path = join(folder, 'Dockerfile');
-  return { context: folder, dockerfile: { path, text: fileTextOrNull(path) ?? '' }, args, contexts: {}, options: {} };
+  return { context: folder, dockerfile: dockerfileAt(join(folder, 'Dockerfile')), args, contexts: {}, options: {} };
+}
+
+/** The Dockerfile that a builder reads for a path. In place of a missing `Dockerfile`, it takes `dockerfile`. */
+export function dockerfileAt(given: string): Readonly<{ path: string; text: string }> {
+  for (const path of isAbsolute(given) ? [given, given.replace(/\/Dockerfile$/, '/dockerfile')] : []) {
+    const text = fileTextOrNull(path);
+    if (text !== null) return { path, text };
+  }
+  return { path: given, text: '' };
 }
 
 /** `paths`: by the folder of their context. `images`: names, which may also be those of stages. `isRemote`: it fetches sources too. */

@@ -80,6 +80,15 @@ describe('a build with BuildKit', { tags: ['docker', 'compose', 'buildkit'] }, (
       expect(await read(await build(write({ source: 'c' }, one)))).toBe('c');
     });
 
+    test('gets nothing from the cache mount that a base image adds', async () => {
+      const image = `ballotproof-test:${randomUUID()}`;
+      const base = write({ Dockerfile: `${await from()}ONBUILD ${compile(randomUUID())}` });
+      await execa('docker', ['build', '--tag', image, base], { timeout: 120_000 });
+      const folder = write({ Dockerfile: `FROM ${image}\n`, source: 'old' });
+      await build(folder);
+      expect(await read(await build(write({ source: 'newer' }, folder)))).toBe('newer');
+    });
+
     test('that fails names its step as the user has written it', async () => {
       const Dockerfile = `${await from()}RUN --mount=type=cache,target=/c echo no $((6 * 7)); exit 3\n`;
       await expect(build(write({ Dockerfile }))).rejects.toThrow(/ RUN --mount=type=cache,.*no 42.*code: 3/);

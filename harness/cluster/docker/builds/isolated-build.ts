@@ -6,7 +6,7 @@
  * - The copy of a context is known by the last name of its folder, and a file is sent again only if its size or its time differs. Even
  *   `--no-cache` keeps that copy. So each folder gets its own copy, and a new one if the time of a file says nothing.
  */
-import { hash } from 'node:crypto';
+import { hash, randomUUID } from 'node:crypto';
 import { lstatSync, mkdirSync, readlinkSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
@@ -26,8 +26,12 @@ export type Isolation = Readonly<{
   of(sources: BuildSources): IsolatedSources;
 }>;
 
-/** `args`: further arguments of the build. `dockerfile`: the path of one to use instead; null: the user's own. */
-export type IsolatedSources = Readonly<{ args: Readonly<Record<string, string>>; dockerfile: string | null }>;
+/** `args`: further arguments of the build. `dockerfile`: the path of one to use instead; null: the user's own. `skipsCache`: it must not use cached layers. */
+export type IsolatedSources = Readonly<{
+  args: Readonly<Record<string, string>>;
+  dockerfile: string | null;
+  skipsCache: boolean;
+}>;
 
 /** A program may set the mode or the name of a file a moment after it has written it. */
 const writingMs = 2000;
@@ -41,27 +45,41 @@ export async function isolatedBuild(
   using folder = new PrivateFolder(tmpdir(), store);
   const all = withBases(sources);
   const namespaces = new Map<BuildSources, string>();
-  for (const one of all)
-    if (withBases(one).some(mayMountCache)) namespaces.set(one, await namespaceOf(docker, one, store));
-  // Buildx adds this file to the name of a context's copy. Without the user's settings it also takes the builder in the engine,
-  // because another one would not see the engine's images, and would keep its result to itself.
-  writeFileSync(join(folder.path, '.buildNodeID'), digestOf(all.map((one) => copyKey(one, store))));
+  // Nothing tells what a step reads that is not in the text of the Dockerfile, so its mounts serve only one build.
+  const inheriting = new Set<BuildSources>();
+  const single: string[] = [];
+  for (const one of all) {
+    if (await inheritsCacheMount(docker, one)) inheriting.add(one);
+    if (withBases(one).some((base) => base.dockerfile.text === '' || inheriting.has(base))) {
+      const namespace = `${namespacePrefix}${digestOf([randomUUID()])}`;
+      namespaces.set(one, namespace);
+      single.push(namespace);
+    } else if (withBases(one).some(hasCacheMount)) namespaces.set(one, await namespaceOf(docker, one, store));
+  }
+  const variables = builderVariables(folder.path, [...all.map((one) => copyKey(one, store)), ...single]);
   const of = (one: BuildSources): IsolatedSources => {
     const namespace = namespaces.get(one);
-    if (namespace === undefined) return { args: {}, dockerfile: null };
+    if (namespace === undefined) return { args: {}, dockerfile: null, skipsCache: false };
     const dockerfile = keyedDockerfile(one, namespace, join(folder.path, `dockerfile-${all.indexOf(one)}`));
-    return { args: { BUILDKIT_CACHE_MOUNT_NS: namespace }, dockerfile };
+    return { args: { BUILDKIT_CACHE_MOUNT_NS: namespace }, dockerfile, skipsCache: inheriting.has(one) };
   };
-  // With an attestation, which has the time in it, each cached build would be a new image in the containerd store.
-  const variables = { BUILDX_CONFIG: folder.path, BUILDX_BUILDER: '', BUILDX_NO_DEFAULT_ATTESTATIONS: '1' };
   try {
     await build({ variables, of });
   } finally {
     // Nothing tells when remote sources change, so their mounts serve only one build.
     const isRemote = all.some((one) => buildReads(one).isRemote);
     const own = [...namespaces.values()];
-    if (own.length > 0) await trimCacheMounts(docker, isRemote ? { kept: [], spent: own } : { kept: own, spent: [] });
+    if (own.length > 0) await trimCacheMounts(docker, { kept: own, spent: isRemote ? own : single });
   }
+}
+
+/** Writes the settings of Buildx into `folder`. Only builds with the same `key` share the copy of a context. */
+function builderVariables(folder: string, key: readonly unknown[]): Isolation['variables'] {
+  // Buildx adds this file to the name of a context's copy. Without the user's settings it also takes the builder in the engine,
+  // because another one would not see the engine's images, and would keep its result to itself.
+  writeFileSync(join(folder, '.buildNodeID'), digestOf(key));
+  // With an attestation, which has the time in it, each cached build would be a new image in the containerd store.
+  return { BUILDX_CONFIG: folder, BUILDX_BUILDER: '', BUILDX_NO_DEFAULT_ATTESTATIONS: '1' };
 }
 
 /** The output of a builder without the flag that only the copy of the Dockerfile has. */
@@ -74,8 +92,22 @@ function keyFlag(namespace: string): string {
   return `--mount=type=secret,id=${namespace}`;
 }
 
-function mayMountCache({ dockerfile: { text } }: BuildSources): boolean {
-  return text === '' || instructionsOf(text).some(mountsCache);
+function hasCacheMount({ dockerfile: { text } }: BuildSources): boolean {
+  return instructionsOf(text).some(mountsCache);
+}
+
+/** Whether an `ONBUILD` of a base has one. Such a step cannot get a key of its own. */
+async function inheritsCacheMount(docker: Docker, sources: BuildSources): Promise<boolean> {
+  const bases = withBases(sources).filter((one) => one !== sources);
+  if (bases.some((one) => /^\s*ONBUILD\s/im.test(one.dockerfile.text) && hasCacheMount(one))) return true;
+  for (const name of buildReads(sources).images.filter((one) => /^\w[\w./:@-]*$/.test(one))) {
+    const image = (await docker
+      .getImage(name)
+      .inspect()
+      .catch(() => null)) as { Config?: { OnBuild?: readonly string[] | null } } | null;
+    if (image?.Config?.OnBuild?.flatMap((step) => instructionsOf(step)).some(mountsCache) === true) return true;
+  }
+  return false;
 }
 
 function mountsCache(instruction: Instruction): boolean {
