@@ -35,6 +35,8 @@ export { type StackService, stackService } from './compose/stack-service.ts';
 export { storedFiles } from './compose/stored-files.ts';
 export { unfitServices } from './compose/unfit-services.ts';
 export { filesOfBuild, folderSources } from './docker/builds/build-sources.ts';
+export { withoutStepKeys } from './docker/builds/isolated-build.ts';
+export { isolatedCheckout } from './docker/builds/isolated-checkout.ts';
 export type { EngineTrial } from './docker/check-engine.ts';
 export { askConsent } from './docker/controller/ask-consent.ts';
 export { CannotSimulate, moveEarlyToSimulate, whyNoSimulatingContainer } from './docker/controller/cannot-simulate.ts';

@@ -55,5 +55,5 @@ export async function trimCacheMounts(
 
 /** Empty: the mount is not one of Ballotproof's. */
 function namespaceIn({ Description = '' }: CacheRecord): string {
-  return new RegExp(` with id "(${namespacePrefix}[\\da-f]{24})/[^"]*"$`).exec(Description)?.[1] ?? '';
+  return new RegExp(` with id "/?(${namespacePrefix}[\\da-f]{24})/[^"]*"$`).exec(Description)?.[1] ?? '';
 }

@@ -74,12 +74,19 @@ export async function isolatedBuild(
 }
 
 /** Writes the settings of Buildx into `folder`. Only builds with the same `key` share the copy of a context. */
-function builderVariables(folder: string, key: readonly unknown[]): Isolation['variables'] {
+export function builderVariables(folder: string, key: readonly unknown[]): Isolation['variables'] {
   // Buildx adds this file to the name of a context's copy. Without the user's settings it also takes the builder in the engine,
   // because another one would not see the engine's images, and would keep its result to itself.
   writeFileSync(join(folder, '.buildNodeID'), digestOf(key));
   // With an attestation, which has the time in it, each cached build would be a new image in the containerd store.
   return { BUILDX_CONFIG: folder, BUILDX_BUILDER: '', BUILDX_NO_DEFAULT_ATTESTATIONS: '1' };
+}
+
+/** The text of a Dockerfile in which each step with a cache mount has a key of `namespace`. */
+export function withStepKeys(text: string, namespace: string): string {
+  return instructionsOf(text)
+    .filter(mountsCache)
+    .reduceRight((rest, { flagsAt }) => `${rest.slice(0, flagsAt)} ${keyFlag(namespace)}${rest.slice(flagsAt)}`, text);
 }
 
 /** The output of a builder without the flag that only the copy of the Dockerfile has. */
@@ -121,12 +128,9 @@ function keyedDockerfile(
   folder: string,
 ): string | null {
   if (text === '') return null;
-  const keyed = instructionsOf(text)
-    .filter(mountsCache)
-    .reduceRight((rest, { flagsAt }) => `${rest.slice(0, flagsAt)} ${keyFlag(namespace)}${rest.slice(flagsAt)}`, text);
   const copy = join(folder, 'Dockerfile');
   mkdirSync(folder, { recursive: true });
-  writeFileSync(copy, keyed);
+  writeFileSync(copy, withStepKeys(text, namespace));
   const ignored = path === null ? null : fileTextOrNull(`${path}.dockerignore`);
   if (ignored !== null) writeFileSync(`${copy}.dockerignore`, ignored);
   return copy;
@@ -173,6 +177,6 @@ function readFiles(sources: BuildSources, store: string): readonly Readonly<{ co
   });
 }
 
-function digestOf(parts: readonly unknown[]): string {
+export function digestOf(parts: readonly unknown[]): string {
   return hash('sha256', JSON.stringify(parts)).slice(0, 24);
 }

@@ -3,12 +3,14 @@ import { rm } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { jsonOrNull, packageRoot, UsageError, visibleText } from '#foundation';
+import { isolatedCheckout, withoutStepKeys } from '#harness/cluster';
 import { type CommandMessage, endingMarks, memoryVariable, sendsResultsVariable } from '#harness/run';
 import type { TestedFile } from '#harness/search';
 import { knownVariable } from '../../subcommand/known-today.ts';
 import { journalVariable } from '../../subcommand/record-findings.ts';
 import { tether } from '../../subcommand/tether.ts';
 import type { Trial, TrialResult } from '../commit-search.ts';
+import { trackedFiles } from './repository.ts';
 import { imageVariable } from './searched-test.ts';
 import type { WorkTree } from './work-tree.ts';
 
@@ -24,11 +26,31 @@ const [verdictStatusMax, usageStatus] = [2, 254];
 export const noResult: TrialResult = { passed: 0, hasFailed: false, spoiled: null, seeds: 0 };
 
 /** Runs the build command of the definition. Null: it has succeeded. */
-export async function runBuild(command: string, tree: WorkTree, limits: TrialLimits): Promise<TrialResult | null> {
+export async function runBuild(
+  command: string,
+  tree: WorkTree,
+  limits: TrialLimits & Readonly<{ commit: string }>,
+): Promise<TrialResult | null> {
+  const files = await trackedFiles(tree.tree);
+  const checkout = {
+    tree: tree.tree,
+    store: tree.store,
+    commit: limits.commit,
+    files,
+    buildsImage: command.includes(imageVariable),
+  };
+  return isolatedCheckout(checkout, (variables) => runCommand(command, tree, { ...limits, variables }));
+}
+
+async function runCommand(
+  command: string,
+  tree: WorkTree,
+  limits: TrialLimits & Pick<WorkTree, 'variables'>,
+): Promise<TrialResult | null> {
   const signal = AbortSignal.any([limits.signal, AbortSignal.timeout(Math.ceil(limits.leftMs))]);
   const child = execa('/bin/sh', ['-c', command], {
     cwd: tree.project,
-    env: { ...tree.variables, [imageVariable]: tree.images.given },
+    env: { ...tree.variables, ...limits.variables, [imageVariable]: tree.images.given },
     stdio: ['ignore', 'ignore', 'pipe'],
     detached: true,
     reject: false,
@@ -37,7 +59,9 @@ export async function runBuild(command: string, tree: WorkTree, limits: TrialLim
   const { failed, exitCode, stderr } = await child;
   if (signal.aborted) return noResult;
   const line = stderr.split('\n').find((one) => /\berror\b/i.test(one)) ?? lastLine(stderr);
-  return failed ? broken(`the build ended with status ${exitCode ?? 'none'}${line && `: ${line}`}`, tree) : null;
+  return failed
+    ? broken(`the build ended with status ${exitCode ?? 'none'}${line && `: ${withoutStepKeys(line)}`}`, tree)
+    : null;
 }
 
 /** Runs `retest` on the checked out commit. @throws UsageError for trouble that says nothing about the commit, such as a full disk */

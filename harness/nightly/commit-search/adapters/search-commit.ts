@@ -160,7 +160,7 @@ class Bench implements AsyncDisposable {
         if (error instanceof UsageError && tree.isCreated) return broken(error.message, tree);
         throw error;
       }
-      const unbuilt = build === null ? null : await runBuild(build, tree, limits());
+      const unbuilt = build === null ? null : await runBuild(build, tree, { ...limits(), commit: trial.commit });
       if (unbuilt !== null) return unbuilt === noResult ? null : unbuilt;
       this.#built = trial.commit;
     }
