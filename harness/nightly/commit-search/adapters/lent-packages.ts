@@ -14,7 +14,7 @@ import {
 import { dirname, join, relative, resolve } from 'node:path';
 import { foldersUp, orElse } from '#foundation';
 import { isWithin } from '#harness/cluster';
-import { type Manifest, manifestIn, type NodeProject } from './node-project.ts';
+import { hasOtherSource, type Manifest, manifestIn, type NodeProject } from './node-project.ts';
 
 export type Lending = Readonly<{
   /** The user's checkout, and what Git has there. */
@@ -118,11 +118,17 @@ export class LentPackages {
       [...manifests.values()].flatMap((manifest) => manifest[key].get(name) ?? []);
     const wanted = rangesIn(commit, 'needs');
     if (wanted.length === 0 || (runsImages && !hasBuild)) return false;
-    const isUnlocked = (path: string): boolean => {
+    const isOther = (path: string): boolean => {
       const { name: own, version } = this.#read(path).manifest;
-      return !this.#isOwn(path) && commit.locked.get(own)?.has(version) === false;
+      if (this.#isOwn(path)) return false;
+      // A package may be installed under another name than its own.
+      const names = [own, path === real ? name : path.replace(/^.*\/node_modules\//, '')];
+      return (
+        commit.locked.get(own)?.has(version) === false ||
+        names.some((one) => hasOtherSource(commit, today, one, version))
+      );
     };
-    if (this.#withNeeds(real).some(isUnlocked)) return true;
+    if (this.#withNeeds(real).some(isOther)) return true;
     if (commit.locked.get(name)?.size === 1) return false;
     const { version } = this.#read(real).manifest;
     const installed = rangesIn(today, 'all');

@@ -1,7 +1,10 @@
 /** What the files `package.json` and the lock files of a checkout say. */
+import { hash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { parse } from 'yaml';
 import { fileTextOrNull, isObject, jsonOrNull, orElse } from '#foundation';
+import { lockEntries, lockNames } from './lock-entries.ts';
 
 /** All folders are relative to the checkout. */
 export type NodeProject = Readonly<{
@@ -10,7 +13,13 @@ export type NodeProject = Readonly<{
   /** The folders of the packages whose code is in the checkout, such as workspaces, by the names that import them. */
   own: ReadonlyMap<string, string>;
   /** The versions of each package that the lock files have. */
-  locked: ReadonlyMap<string, ReadonlySet<string>>;
+  locked: Sets;
+  /** By name, what the lock files have in place of the packages of a registry. */
+  lockedSources: Sets;
+  /** By `name@version`. */
+  integrities: Sets;
+  /** By name, the addresses that the manifests have in place of versions, and the hashes of the archives and patches in Git. */
+  sources: Sets;
 }>;
 
 /** `needs`: the wanted version of each package that it loads. `all` adds those for its development. */
@@ -22,11 +31,14 @@ export type Manifest = Readonly<{
   workspaces: readonly string[];
 }>;
 type Ranges = ReadonlyMap<string, string>;
+type Sets = ReadonlyMap<string, ReadonlySet<string>>;
 
-const lockNames = ['package-lock.json', 'npm-shrinkwrap.json', 'pnpm-lock.yaml', 'yarn.lock'];
-
-/** `files`: the paths of all files that Git has. */
-export function nodeProject(root: string, files: readonly string[]): NodeProject {
+/** `files`: the paths of all files that Git has. `isInstalled`: it is the checkout that has the packages. */
+export function nodeProject(
+  root: string,
+  files: readonly string[],
+  { isInstalled = false }: Readonly<{ isInstalled?: boolean }> = {},
+): NodeProject {
   const paths = files.filter((path) => !path.split('/').includes('node_modules'));
   const folders = paths.filter((path) => basename(path) === 'package.json').map((path) => dirname(path));
   const manifests = new Map(folders.map((folder) => [folder, manifestIn(join(root, folder))]));
@@ -37,19 +49,40 @@ export function nodeProject(root: string, files: readonly string[]): NodeProject
     for (const [folder, { name }] of patterns.length === 0 ? [] : manifests)
       if (isListed(relative(top, folder), patterns)) own.set(name || basename(folder), folder);
   }
+  const hashOf = (path: string): string => orElse(() => hash('sha256', readFileSync(join(root, path))), '');
+  const sources = paths.flatMap((path) => patchedBy(path).map((name) => [name, hashOf(path)] as const));
   for (const [folder, { all }] of manifests)
     for (const [name, range] of all) {
       const path = /^(?:(?:file|link|portal):|(?=\.\.?\/))(.*)/.exec(range)?.[1];
       const target = path === undefined ? '' : relative(root, resolve(root, folder, path)) || '.';
       if (manifests.has(target)) own.set(name, target);
+      else if (target !== '' && paths.includes(target)) sources.push([name, hashOf(target)]);
+      else if (/^(?!catalog:|workspace:).*[:/]/.test(range))
+        sources.push([name, target || range.replace(/^(npm:.[^@]*)@.*/, '$1')]);
     }
   const locks = paths.filter((path) => lockNames.includes(basename(path)));
-  const entries = Map.groupBy(
-    locks.flatMap((path) => lockEntries(join(root, path))),
-    ([name]) => name,
+  const entries = locks.flatMap((path) => lockEntries(join(root, path), isInstalled));
+  return {
+    manifests,
+    own,
+    locked: sets(entries.flatMap(({ name, version }) => (version === '' ? [] : [[name, version] as const]))),
+    lockedSources: sets(entries.map(({ name, source }) => [name, source])),
+    integrities: sets(entries.map(({ name, version, integrity }) => [`${name}@${version}`, integrity])),
+    sources: sets(sources),
+  };
+}
+
+/** Whether two checkouts get other code for the same version of a package. */
+export function hasOtherSource(commit: NodeProject, today: NodeProject, name: string, version: string): boolean {
+  const both = (field: 'sources' | 'lockedSources' | 'integrities', key: string): readonly string[] =>
+    [commit, today].map((one) => [...(one[field].get(key) ?? [])].toSorted().join('\n'));
+  const differ = ([wanted, installed]: readonly string[]): boolean => wanted !== installed;
+  const integrities = both('integrities', `${name}@${version}`);
+  return (
+    differ(both('sources', name)) ||
+    (commit.lockedSources.has(name) && today.lockedSources.has(name) && differ(both('lockedSources', name))) ||
+    (!integrities.includes('') && differ(integrities))
   );
-  const locked = new Map(Array.from(entries, ([name, all]) => [name, new Set(all.map(([, version]) => version))]));
-  return { manifests, own, locked };
 }
 
 /** A file that is missing or wrong counts as an empty one. */
@@ -98,14 +131,15 @@ function isListed(folder: string, patterns: readonly string[]): boolean {
   return !folder.startsWith('..') && patterns.findLast(fits)?.startsWith('!') === false;
 }
 
-/** Pairs of a name and a version. */
-function lockEntries(path: string): readonly (readonly [string, string])[] {
-  const patterns: Readonly<Record<string, RegExp>> = {
-    'pnpm-lock.yaml': /^ {2}['"]?\/?((?:@[\w.-]+\/)?[\w.-]+)[@/](\d+\.\d+\.\d+[\w.+-]*?)[(_'":]/gm,
-    'yarn.lock': /^"?((?:@[\w.-]+\/)?[\w.-]+)@.*:\r?\n {2}version:? "?([\w.+-]+)/gm,
-  };
-  const ofNpm =
-    /"(?:[^"]*node_modules\/)?((?:@[\w.-]+\/)?[\w.-]+)":\s*\{\s*(?:"name":\s*"[^"]*",\s*)?"version":\s*"(\d[^"]*)"/g;
-  const found = (fileTextOrNull(path) ?? '').matchAll(patterns[basename(path)] ?? ofNpm);
-  return Array.from(found, ([, name = '', version = '']) => [name, version]);
+/** The name of the package that a file patches, as `patch-package`, pnpm, Bun and Yarn name such files. */
+function patchedBy(path: string): readonly string[] {
+  const file = /(?:^|\/)patches\/(?:[^/]*\+\+)?([^/]+)\.patch$/.exec(path)?.[1] ?? '';
+  const [, scope, name] = /^(?:(@[\w.-]+?)(?:\+|__|%2F))?([\w.-]+?)(?:[+@]|-npm-|$)/.exec(file) ?? [];
+  return name === undefined ? [] : [scope === undefined ? name : `${scope}/${name}`];
+}
+
+/** An empty value adds only its key. */
+function sets(pairs: readonly (readonly [string, string])[]): Sets {
+  const groups = Map.groupBy(pairs, ([key]) => key);
+  return new Map(Array.from(groups, ([key, all]) => [key, new Set(all.flatMap(([, value]) => value || []))]));
 }

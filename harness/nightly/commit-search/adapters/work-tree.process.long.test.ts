@@ -117,7 +117,7 @@ describe('the packages of Node', () => {
     expect(await ofImages.on(old, `${load('copied', 'hoisted')}; find ../.. -type l`)).toBe('old hoisted');
   });
 
-  test.each([
+  test.each<[string, (version: string) => string | object]>([
     ['package.json', (version: string) => ({ dependencies: { db: `^${version}` } })],
     [
       'package-lock.json',
@@ -126,6 +126,17 @@ describe('the packages of Node', () => {
       }),
     ],
     ['yarn.lock', (version: string) => `db@*:\n  version "1.0.0"\n\n"@db/wal@*":\n  version "${version}"\n`],
+    ['package.json', (version: string) => ({ dependencies: { db: `github:shop/db#${version}` } })],
+    ['patches/@db+wal+1.0.0.patch', (version: string) => version],
+    ...['resolved', 'integrity'].map((key): [string, (version: string) => object] => [
+      'package-lock.json',
+      (version) => ({ packages: { 'node_modules/@db/wal': { version: '1.0.0', [key]: `sha512-${version}` } } }),
+    ]),
+    ['yarn.lock', (version: string) => `db@*:\n  version "1.0.0"\n  resolved "git+ssh://shop/db#${version}"\n`],
+    [
+      'pnpm-lock.yaml',
+      (version: string) => `packages:\n  db@git+ssh://db:\n    resolution: {commit: ${version}}\n    version: 1.0.0\n`,
+    ],
     ['pnpm-lock.yaml', (version: string) => `packages:\n  db@1.0.0: {}\n  '@db/wal@${version}': {}\n`],
   ])('a package is kept back if %s of the commit asks for another version', async (file, content) => {
     const { origin } = place();
@@ -140,6 +151,24 @@ describe('the packages of Node', () => {
     await expect(on(old, load('db'))).rejects.toThrow('this commit needs another version of db');
     expect(tree.keptBack).toEqual(['db']);
     expect([await on(updated, load('db')), tree.keptBack]).toEqual(['db', []]);
+  });
+
+  test('a mirror has the same package, and what npm has installed counts more than the lock file of today', async () => {
+    const { origin } = place();
+    const lock = (resolved: string) => ({ packages: { 'node_modules/db': { version: '1.0.0', resolved } } });
+    const old = origin.commit('Begin', {
+      ...ignored,
+      'package.json': { dependencies: { db: '*' } },
+      'package-lock.json': lock('https://registry.example/db/-/db-1.0.0.tgz'),
+    });
+    const forked = origin.commit('Fork', { 'package-lock.json': lock('git+ssh://shop/db#abc') });
+    origin.write({
+      ...pack('node_modules/db', { name: 'db', version: '1.0.0' }, '"db"'),
+      'node_modules/.package-lock.json': lock('https://mirror.example/db/-/db-1.0.0.tgz'),
+    });
+    const { on } = await treeOf(origin);
+    expect(await on(old, load('db'))).toBe('db');
+    await expect(on(forked, load('db'))).rejects.toThrow('another version of db');
   });
 });
 

@@ -31,7 +31,7 @@ export class WorkTree implements AsyncDisposable {
     const places = { root: repository.root, tree: this.tree };
     this.#test = test;
     this.#repository = new BorrowedRepository(this.tree, repository, signal);
-    const today = nodeProject(repository.root, tracked);
+    const today = nodeProject(repository.root, tracked, { isInstalled: true });
     this.#packages = new LentPackages({
       ...places,
       today,
