@@ -15,6 +15,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { foldersUp, orElse } from '#foundation';
 import { isWithin } from '#harness/cluster';
 import { hasOtherSource, type Manifest, manifestIn, type NodeProject } from './node-project.ts';
+import { PackageCopies } from './package-copies.ts';
 
 export type Lending = Readonly<{
   /** The user's checkout, and what Git has there. */
@@ -26,6 +27,8 @@ export type Lending = Readonly<{
   /** Whether the nodes run images. Then the tree may be the context of a build, and gets no links. */
   runsImages: boolean;
   hasBuild: boolean;
+  /** Whether the build installs the packages of the commit. */
+  installs: boolean;
 }>;
 
 /** An installed package, by its real path. */
@@ -33,22 +36,30 @@ type Installed = Readonly<{ manifest: Manifest; needs: readonly string[] }>;
 
 /**
  * Lends the packages that the user has installed to a temporary checkout. Each gets a link, but none leads back to the code of the user's
- * checkout: a workspace is that of the commit. The outermost `node_modules` lies above the tree, so that a build can install its own.
+ * checkout: a workspace is that of the commit. With a build, the links lead to copies. The outermost `node_modules` lies above the
+ * tree, and also in it unless the build installs its own.
  */
 export class LentPackages {
   readonly #lending: Lending;
   readonly #installed = new Map<string, Installed>();
+  /** Null: there is no build that could write to the packages. */
+  readonly #copies: PackageCopies | null;
 
   constructor(lending: Lending) {
+    const { root, tree, hasBuild } = lending;
     this.#lending = lending;
+    this.#copies = hasBuild ? new PackageCopies(root, join(dirname(tree), 'copies'), (path) => this.#lent(path)) : null;
   }
 
-  /** Call it after each checkout. Returns the names of the packages that it has kept back, because the commit needs another version. */
-  lendTo(commit: NodeProject): readonly string[] {
-    const { root, tree, project, today, runsImages } = this.#lending;
+  /** Call it after each checkout. Returns the names of the packages that it has kept back, because the commit needs another version. @throws UsageError */
+  async lendTo(commit: NodeProject, signal: AbortSignal): Promise<readonly string[]> {
+    const { root, tree, project, today, runsImages, installs } = this.#lending;
     const outer = join(dirname(tree), 'node_modules');
     rmSync(outer, { recursive: true, force: true });
     const kept = this.#fill(outer, foldersUp(runsImages ? join(root, project) : root), commit, [...commit.own.keys()]);
+    const inner = join(tree, 'node_modules');
+    // A definition may name `node_modules/.bin/TOOL`.
+    if (!runsImages && !installs && !isTaken(inner)) this.#fill(inner, [root], commit, [...commit.own.keys()]);
     const onTheWay = foldersUp(join(root, project)).map((folder) => relative(root, folder));
     const nested = [...today.manifests.keys(), ...onTheWay].filter((one) => !/^(?:\.?|\.\.(?:\/.*)?)$/.test(one));
     for (const folder of runsImages ? [] : new Set(nested)) {
@@ -58,6 +69,7 @@ export class LentPackages {
       const isInTree = orElse(() => isWithin(realpathSync(dirname(modules)), tree), false);
       if (isInTree && !isTaken(modules)) kept.push(...this.#fill(modules, [join(root, folder)], commit, []));
     }
+    await this.#copies?.renew(signal);
     return [...new Set(kept)];
   }
 
@@ -81,7 +93,7 @@ export class LentPackages {
         else if (this.#isOtherVersion(name, real, commit)) kept.push(keptBack(name, modules));
         // Node resolves the imports of a package from its real path, where it would find the own packages of today.
         else if (this.#loadsOwn(real)) cpSync(real, withParent(join(modules, name)), { recursive: true });
-        else link(name, real);
+        else link(name, this.#lent(real));
       }
       this.#lendCommands(lender, modules);
     }
@@ -95,18 +107,20 @@ export class LentPackages {
       const path = resolve(commands, text);
       if (isWithin(path, lender) && !relative(lender, path).startsWith('.'))
         return join(modules, relative(lender, path));
-      return this.#isOwn(path) ? this.#inTree(path) : path;
+      return this.#lent(path);
     };
     for (const entry of orElse(() => readdirSync(commands, { withFileTypes: true }), [])) {
       const [from, to] = [join(commands, entry.name), join(modules, '.bin', entry.name)];
       if (isTaken(to)) continue;
       if (entry.isSymbolicLink()) symlinkSync(moved(readlinkSync(from)), withParent(to));
       else if (entry.isFile()) {
-        const script = readFileSync(from, 'utf8');
+        const script = readFileSync(from, 'utf8').replaceAll(/(?<=NODE_PATH=")[^"]*/g, (paths) =>
+          paths.replaceAll(/(?<=^|:)\/[^:]*/g, (path) => this.#copies?.placeOf(path) ?? path),
+        );
         const own = (): string => script.replaceAll(/\.\.\/[^'"\n]*/g, (path) => relative(dirname(to), moved(path)));
         if (script.startsWith('#!') && script.includes('$basedir'))
           writeFileSync(withParent(to), own(), { mode: 0o755 });
-        else symlinkSync(from, withParent(to));
+        else symlinkSync(this.#lent(from), withParent(to));
       }
     }
   }
@@ -159,6 +173,11 @@ export class LentPackages {
     const installed = { manifest, needs: needs.map(realPath) };
     this.#installed.set(real, installed);
     return installed;
+  }
+
+  /** What a commit gets in place of a path of the user. */
+  #lent(path: string): string {
+    return this.#isOwn(path) ? this.#inTree(path) : (this.#copies?.placeOf(path) ?? path);
   }
 
   #isOwn(path: string): boolean {

@@ -20,9 +20,9 @@ function place() {
   return { folder, origin, clone, goOffline };
 }
 
-async function treeOf({ root }: TestRepository, { definition = 'shop.yaml', runsImages = false } = {}) {
+async function treeOf({ root }: TestRepository, { definition = 'shop.yaml', runsImages = false, build = '' } = {}) {
   const [repository, tracked] = [await repositoryOf(root), await trackedFiles(root)];
-  const rest = { build: null, buildsImage: false, recorded: null, hash: '', textFor: () => '' };
+  const rest = { build: build || null, buildsImage: false, recorded: null, hash: '', textFor: () => '' };
   const tree = new WorkTree({ repository, tracked, definition, runsImages, ...rest }, new AbortController().signal);
   onTestFinished(() => tree[Symbol.asyncDispose]());
   await tree.create();
@@ -151,6 +151,34 @@ describe('the packages of Node', () => {
     await expect(on(old, load('db'))).rejects.toThrow('this commit needs another version of db');
     expect(tree.keptBack).toEqual(['db']);
     expect([await on(updated, load('db')), tree.keptBack]).toEqual(['db', []]);
+  });
+
+  test.each(['node_modules/client', 'node_modules/.pnpm/client@1/node_modules/client'])(
+    'what a build writes in and beside %s reaches neither the user nor the next commit',
+    async (folder) => {
+      const { origin } = place();
+      const commit = origin.commit('Begin', ignored);
+      origin.write({ ...pack(folder, { name: 'client' }, '"user"'), [`${folder}/kept`]: '', [`${folder}/gone`]: '' });
+      if (folder.includes('.pnpm')) link(origin, { 'node_modules/client': join(origin.root, folder) });
+      const { on } = await treeOf(origin, { build: 'generate' });
+      const enter = `cd "$(dirname "$(node -p 'require.resolve("client")')")"`;
+      const look = 'cat index.js; ls -A . ..';
+      const ofUser = (): string => execSync(look, { cwd: join(origin.root, folder), encoding: 'utf8' }).trim();
+      const before = ofUser();
+      const copied = await on(commit, `${enter}; echo built > index.js; touch ../.built; rm gone; stat -c %i%z kept`);
+      expect([ofUser(), await on(commit, `${enter}; ${look}`)]).toEqual([before, before]);
+      expect(await on(commit, `${enter}; stat -c %i%z kept`)).toBe(copied);
+    },
+  );
+
+  test('a command is found by its path in node_modules, unless the build installs the packages', async () => {
+    const { origin } = place();
+    const commit = origin.commit('Begin', ignored);
+    origin.write({ 'node_modules/tool/cli': 'echo ran' });
+    link(origin, { 'node_modules/.bin/tool': '../tool/cli' });
+    const output = async (build: string): Promise<string> =>
+      (await treeOf(origin, { build })).on(commit, 'sh node_modules/.bin/tool || ls');
+    expect([await output(''), await output('yarn build'), await output('npm ci')]).toEqual(['ran', 'ran', '']);
   });
 
   test('a mirror has the same package, and what npm has installed counts more than the lock file of today', async () => {

@@ -9,12 +9,17 @@ import { git, trackedFiles } from './repository.ts';
 import { searchPaths } from './search-paths.ts';
 import type { SearchedTest } from './searched-test.ts';
 
+/** `yarn` installs only without the name of a script. */
+const installation = /\b(?:npm (?:ci|i|install)|pnpm (?:i|install)|yarn install)\b|\byarn(?: +-\S+)* *(?:$|[;&|)])/m;
+
 /** A temporary checkout, in which nothing leads back to the code of the user's. */
 export class WorkTree implements AsyncDisposable {
   readonly #scratch = new ScratchCheckout();
   readonly #test: SearchedTest;
   readonly #repository: BorrowedRepository;
   readonly #packages: LentPackages;
+  readonly #signal: AbortSignal;
+  readonly #installs: boolean;
   readonly tree: string = this.#scratch.tree;
   readonly store: string = this.#scratch.store;
   readonly images: TaggedImages = this.#scratch.images;
@@ -30,6 +35,8 @@ export class WorkTree implements AsyncDisposable {
     const { repository, tracked, definition, runsImages, build } = test;
     const places = { root: repository.root, tree: this.tree };
     this.#test = test;
+    this.#signal = signal;
+    this.#installs = installation.test(build ?? '');
     this.#repository = new BorrowedRepository(this.tree, repository, signal);
     const today = nodeProject(repository.root, tracked, { isInstalled: true });
     this.#packages = new LentPackages({
@@ -38,6 +45,7 @@ export class WorkTree implements AsyncDisposable {
       project: dirname(definition),
       runsImages,
       hasBuild: build !== null,
+      installs: this.#installs,
     });
     this.variables = { ...withoutRepository, ...searchPaths(process.env, { ...places, tracked }) };
   }
@@ -58,7 +66,7 @@ export class WorkTree implements AsyncDisposable {
 
   /** Leaves nothing of an earlier build. A commit from before the definition gets today's. @throws UsageError if files of the commit cannot be had */
   async checkOut(commit: string): Promise<void> {
-    const { repository, definition, build } = this.#test;
+    const { repository, definition } = this.#test;
     this.keptBack = [];
     await this.#repository.checkOut(commit);
     mkdirSync(this.project, { recursive: true });
@@ -66,8 +74,8 @@ export class WorkTree implements AsyncDisposable {
     for (const path of [definition, join(dirname(definition), '.env')])
       if (!existsSync(join(this.tree, path)) && existsSync(join(repository.root, path)))
         copyFileSync(join(repository.root, path), join(this.tree, path));
-    const kept = this.#packages.lendTo(nodeProject(this.tree, await trackedFiles(this.tree)));
-    this.keptBack = /\b(?:npm (?:ci|i|install)|pnpm (?:i|install)|yarn)\b/.test(build ?? '') ? [] : kept;
+    const kept = await this.#packages.lendTo(nodeProject(this.tree, await trackedFiles(this.tree)), this.#signal);
+    this.keptBack = this.#installs ? [] : kept;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
