@@ -68,6 +68,36 @@ test('a fix survives "git merge --squash", unless the branch has reverted it', a
   expect((await readHistory(root, squashed, about()))?.declares).toEqual([{ bug: '9c41ab', commit: squashed }]);
 });
 
+test.each(['in full', 'by a short hash'])(
+  'a revert that names a merge %s undoes only its fixes, until it is reverted',
+  async (how) => {
+    const { root, git, commit } = repository();
+    const declared = async () =>
+      (await readHistory(root, git('rev-parse', 'HEAD'), about()))?.declares.map(({ bug }) => bug).toSorted();
+    const revert = (...args: readonly string[]): string => {
+      git('revert', '--no-edit', ...args);
+      const message = git('log', '-1', '--format=%B');
+      const short = message.replaceAll(/([\da-f]{7})[\da-f]{33}/g, '$1 (A subject, 2020-01-01)');
+      git('commit', '--amend', '--message', how === 'in full' ? message : short);
+      return git('rev-parse', 'HEAD');
+    };
+    commit('Begin', { lock: 'lost\n1\n2\n3\n' });
+    const older = commit('Skip the cache\n\nFixes: 5722cd', { cache: 'none' });
+    git('switch', '--quiet', '--create', 'locks');
+    commit('Keep the lock\n\nFixes: 9c41ab', { lock: 'kept\n1\n2\n3\n' });
+    git('switch', '--quiet', 'main');
+    git('merge', '--no-ff', '--no-edit', 'locks');
+    const reverted = revert('--mainline=1', 'HEAD');
+    commit('Go on', { lock: 'lost\n1\n2\n3\n4\n' });
+    expect(await declared()).toEqual(['5722cd']);
+    revert(reverted);
+    expect(await declared()).toEqual(['5722cd', '9c41ab']);
+    revert(older);
+    commit('Cache again', { cache: 'some' });
+    expect(await declared()).toEqual(['9c41ab']);
+  },
+);
+
 test('a word that is the id of no bug costs no call of Git', async () => {
   const { root, commit } = repository();
   const last = commit('Free it\n\nFixes: #104711, a leaked socket');

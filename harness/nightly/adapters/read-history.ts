@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { callGit, commandWords, orElse } from '#foundation';
 import { declaredIds } from '../declared-ids.ts';
 import type { History } from '../night.ts';
+import { revertedCommits } from '../reverted-commits.ts';
 
 /** Null: Git has failed. */
 type Git = (...args: readonly string[]) => Promise<string | null>;
@@ -29,11 +30,15 @@ export async function readHistory(
     return failure === null ? output : null;
   };
   const [log, shallow] = await Promise.all([
-    git('log', '--no-show-signature', `--max-count=${commitsMax}`, '-z', '--format=%H %B', `${name}^{commit}`, '--'),
+    git('log', '--no-show-signature', `--max-count=${commitsMax}`, '-z', '--format=%H %P:%B', `${name}^{commit}`, '--'),
     git('rev-parse', '--is-shallow-repository'),
   ]);
   if (log === null) return null;
-  const commits = Array.from(log.matchAll(/(\w+) ([^\0]*)/g), ([, hash = '', message = '']) => ({ hash, message }));
+  const commits = Array.from(log.matchAll(/(\w+) ([\w ]*):([^\0]*)/g), ([, hash = '', parents = '', message = '']) => ({
+    hash,
+    parents: parents.match(/\w+/g) ?? [],
+    message,
+  }));
   const has: string[] = [];
   for (const one of asked) {
     const isListed = commits.some(({ hash }) => hash.startsWith(one));
@@ -46,8 +51,10 @@ export async function readHistory(
     lacks.length === 0 ? '' : await git('rev-list', '--ignore-missing', '--ancestry-path', `^${name}`, ...lacks, '--');
   const precedes = lacks.filter((one) => later?.split('\n').some((hash) => hash.startsWith(one)) ?? true);
   const declares: History['declares'][number][] = [];
-  for (const one of declared.filter(({ bug }) => bugs.includes(bug)).slice(0, declarationsMax))
-    if (!(await isUndone(git, { change: one.commit, later: name }))) declares.push(one);
+  const ofBugs = declared.filter(({ bug }) => bugs.includes(bug)).slice(0, declarationsMax);
+  const reverted = revertedCommits(ofBugs.length === 0 ? [] : commits);
+  for (const one of ofBugs)
+    if (!reverted.has(one.commit) && !(await isUndone(git, { change: one.commit, later: name }))) declares.push(one);
   const unchecked = declared
     .filter(({ bug }) => !bugs.includes(bug) && /^[\da-f]+$/.test(bug))
     .slice(0, declarationsMax);
@@ -62,10 +69,8 @@ export async function readHistory(
   };
 }
 
-/** Whether a revert names a commit, or all its files are as they were before it. A revert that is squashed, or that of a merge, does not name it. */
+/** Whether all files of a commit are as they were before it. Not every revert names its commit. */
 async function isUndone(git: Git, { change, later }: Readonly<Record<'change' | 'later', string>>): Promise<boolean> {
-  if (await git('rev-list', '--max-count=1', `--grep=This reverts commit ${change}`, `${change}..${later}`))
-    return true;
   const names = await git('diff-tree', '-r', '-z', '--name-only', `${change}^`, change);
   const paths = (names ?? '').split('\0').flatMap((path) => (path === '' ? [] : `:(top,literal)${path}`));
   return paths.length > 0 && (await git('diff-tree', '-r', '--name-only', `${change}^`, later, '--', ...paths)) === '';
