@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
 import { engineOrThrow } from '#harness/cluster';
-import { ensureNodeImage } from '../harness/cluster/docker/node-image.ts';
+import { ensureNodeImage } from '#harness/cluster/testing';
 import { refusingEngine } from '../harness/cluster/docker/testing/refusing-engine.ts';
 import { startBallotproof } from './testing/start-ballotproof.ts';
 
