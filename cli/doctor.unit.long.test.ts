@@ -81,6 +81,18 @@ test('a machine that lacks everything still gets one screen, which says where th
   expect(text).toMatch(/^part 16 +absent +a long remedy.*…\n.*doctor --json/m);
 });
 
+test('a long table loses the parts that are ok before it loses a remedy', () => {
+  const fine = Array.from({ length: 20 }, (_, at) => ({ what: `part ${at}`, state: 'ok', detail: 'fine' }) as const);
+  const lacking = {
+    what: 'supervisor',
+    state: 'absent',
+    detail: `${'a long remedy, '.repeat(25)}and its end`,
+  } as const;
+  const text = doctorText({ version: '1.2.3', commit: null }, [...fine, lacking]);
+  expectOneScreen(text);
+  expect(text.replaceAll(/\n +/g, ' ')).toContain('and its end');
+});
+
 test.each([
   ['abc1234', 'abc1234'],
   ['abc1234+', 'abc1234 with uncommitted changes'],

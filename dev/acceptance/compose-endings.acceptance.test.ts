@@ -41,8 +41,8 @@ describe('the nodes of a Compose file', { tags: ['docker', 'compose'] }, () => {
     await untilOpsAre(50);
     child.kill('SIGKILL');
     await ended;
-    // Four services, three filters, a network with its name server, a volume and the copy of a folder.
-    expect(await owned()).toHaveLength(11);
+    // Four services, three filters, a network with its name server and its guard, a volume and the copy of a folder.
+    expect(await owned()).toHaveLength(12);
     const cleaned = await start('clean').ended;
     // Any other run on this machine may remove them first, so only the result counts.
     expect([cleaned.status, await owned()], cleaned.stdout).toEqual([0, []]);

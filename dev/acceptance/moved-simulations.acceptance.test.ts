@@ -49,7 +49,7 @@ function start(line: string, { before = [...withoutUserNamespaces, ...asNobody()
     ...before,
     ...(input === undefined ? command : ['script', '-qec', command.join(' '), '/dev/null']),
   ];
-  const variables = { PATH: '/usr/sbin:/usr/bin:/bin', HOME: at('home'), TMPDIR: at('tmp'), ...env };
+  const variables = { PATH: '/usr/local/bin:/usr/sbin:/usr/bin:/bin', HOME: at('home'), TMPDIR: at('tmp'), ...env };
   return execa(file, args, { cwd: at('project'), env: variables, extendEnv: false, reject: false, input: input ?? '' });
 }
 

@@ -1,4 +1,4 @@
-import { errorLine, NoRoute } from '#foundation';
+import { errorLine, failedStage, NoRoute } from '#foundation';
 import { composeRemedy, findCompose } from '../compose/compose-command.ts';
 import type { Requirement } from '../requirement.ts';
 import { type Engine, findEngine, isEngine } from './engine.ts';
@@ -93,5 +93,7 @@ async function checkCompose(trial: Trial | null): Promise<Requirement> {
 }
 
 function complaintIn(error: unknown): string {
-  return errorLine(error).replaceAll(` ${engineRemedy}`, '');
+  return errorLine(error)
+    .replaceAll(` ${engineRemedy}`, '')
+    .replace(`${failedStage('image')} `, '');
 }
