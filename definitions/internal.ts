@@ -44,7 +44,6 @@ export { withFields } from './marks/request-fields.ts';
 export { usable } from './marks/usable.ts';
 export { definedSystem } from './nodes/defined-system.ts';
 export { firstBuildObstacle } from './nodes/first-build.ts';
-export { foundSecrets } from './nodes/found-secrets.ts';
 export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from './nodes/local-form.ts';
 export { ownImage } from './nodes/node-origins.ts';
 export { holdsCode } from './nodes/program-files.ts';

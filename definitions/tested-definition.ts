@@ -1,4 +1,4 @@
-import { oneOf, type Secrets, suggestion, UsageError, wholeNumber } from '#foundation';
+import { oneOf, type SecretSources, type Secrets, suggestion, UsageError, wholeNumber } from '#foundation';
 import { type FoundNode, imageIn } from '#harness/cluster';
 import { knownBugOf } from '#harness/judge';
 import {
@@ -29,7 +29,6 @@ import { huntOffer } from './hunt-offer.ts';
 import { cutPort } from './nodes/cut-port.ts';
 import { definedSystem } from './nodes/defined-system.ts';
 import { definedUpgrade, upgradeImage } from './nodes/defined-upgrade.ts';
-import { type SecretSources } from './nodes/found-secrets.ts';
 import { type CertificateFinder, certificateFinder } from './nodes/named-certificates.ts';
 import { hasPrograms, nodeForm, ownImage } from './nodes/node-origins.ts';
 import { secretsOfRun } from './nodes/secrets-of-run.ts';

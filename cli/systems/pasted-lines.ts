@@ -6,7 +6,6 @@ import {
   addressOf,
   credentials,
   curlLine,
-  foundSecrets,
   keepSecrets,
   lineText,
   type PastedRequest,
@@ -16,7 +15,7 @@ import {
   usable,
   withFields,
 } from '#definitions';
-import { fileTextOrNull, oneLine, orElse, UsageError, visibleText } from '#foundation';
+import { fileTextOrNull, foundSecrets, oneLine, orElse, UsageError, visibleText } from '#foundation';
 import { type ComposeFile, listedMappings, listedPorts } from '#harness/cluster';
 import type { GivenLines } from './given-lines.ts';
 

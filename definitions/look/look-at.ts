@@ -1,12 +1,11 @@
 import { rmdirSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { invariant, OperatingError, orElse, readJson, timeStamp, UsageError } from '#foundation';
+import { foundSecrets, invariant, OperatingError, orElse, readJson, timeStamp, UsageError } from '#foundation';
 import { environmentNamed, externalNodeNames, isSupervised, readProject, superviseRun } from '#harness/cluster';
 import type { PlannedTest } from '#harness/plan';
 import { prepareTests } from '#harness/run';
 import { createRun } from '#harness/stored';
 import type { LoadedDefinition } from '../definition-file.ts';
-import { foundSecrets } from '../nodes/found-secrets.ts';
 import { externalNodes } from '../nodes/node-origins.ts';
 import { projectSources } from '../nodes/secrets-of-run.ts';
 import type { YamlDefinition } from '../schema/key-types.ts';

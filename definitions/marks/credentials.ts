@@ -1,4 +1,4 @@
-import { foundSecrets } from '../nodes/found-secrets.ts';
+import { foundSecrets } from '#foundation';
 import type { PastedRequest } from './curl-line.ts';
 import { type Field, matched, occurrences, partsOf, requestFields } from './request-fields.ts';
 

@@ -1,8 +1,7 @@
-import { hiddenSecrets, UsageError } from '#foundation';
+import { foundSecrets, hiddenSecrets, UsageError } from '#foundation';
 import type { ClusterNode } from '#interfaces';
 import { marksDefinition, marksName } from '#workloads';
 import type { SystemDefinition } from '../definition.ts';
-import { foundSecrets } from '../nodes/found-secrets.ts';
 import { excerpt, readSecrets } from '../nodes/secrets.ts';
 import type { YamlSource } from '../yaml/node-fields.ts';
 import { tlsFields } from '../yaml/tls-fields.ts';

@@ -2,9 +2,8 @@ import { hash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { hiddenSecrets } from '#foundation';
+import { foundSecrets, hiddenSecrets } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { foundSecrets } from './found-secrets.ts';
 import { projectSources } from './secrets-of-run.ts';
 
 test('a large secret file of Compose is hidden, and one that is too large for that is refused', {

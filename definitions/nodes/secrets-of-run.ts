@@ -4,18 +4,20 @@ import { dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import {
   fileTextOrNull,
+  foundSecrets,
   isObject,
   jsonOrNull,
   orElse,
+  type SecretSources,
   type Secrets,
   secretFileBytesMax,
   UsageError,
+  type Variable,
 } from '#foundation';
 import { type ProjectSource, readProject } from '#harness/cluster';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import type { LoadedDefinition } from '../definition-file.ts';
 import { declaredRoles } from '../roles/declared-roles.ts';
-import { foundSecrets, type SecretSources, type Variable } from './found-secrets.ts';
 import { externalNodes } from './node-origins.ts';
 import { sampleLaunch } from './sample-launch.ts';
 import { readSecrets } from './secrets.ts';

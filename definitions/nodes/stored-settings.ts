@@ -1,7 +1,6 @@
 /** Settings and definitions as runs store them. The values of their stand-ins stay in the environment of this command. */
-import { type Secrets, UsageError, withoutStandIns, withStandIns } from '#foundation';
+import { foundSecrets, type Secrets, UsageError, type Variable, withoutStandIns, withStandIns } from '#foundation';
 import type { Settings, SystemDefinition } from '../definition.ts';
-import { foundSecrets, type Variable } from './found-secrets.ts';
 
 type Choices = Pick<SystemDefinition, 'choices' | 'hunt'>;
 

@@ -1,6 +1,5 @@
 /** Logins are kept among the secrets of a run. So they are hidden and never stored, and the controller of a simulation gets them. */
-import type { Secrets } from '#foundation';
-import { foundSecrets } from '../nodes/found-secrets.ts';
+import { foundSecrets, type Secrets } from '#foundation';
 import type { Login } from './bundled-client.ts';
 
 /** `names`: those of services and images. A password that is also such a name is hidden only where it stands as a password. */

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import { foundSecrets, projectSources } from '#definitions';
-import { type Answer, errorMessage, oneScreen, UsageError } from '#foundation';
+import { projectSources } from '#definitions';
+import { type Answer, errorMessage, foundSecrets, oneScreen, UsageError } from '#foundation';
 import { missingCompose, readProject } from '#harness/cluster';
 import { type GivenLines, givenLines } from '../given-lines.ts';
 import { isTaken, schemaPath, systemName } from '../new-files.ts';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { hiddenSecrets, isCopyOf, withoutStandIns, withStandIns } from '#foundation';
 import { foundSecrets, type SecretSources } from './found-secrets.ts';
+import { hiddenSecrets } from './hidden-secrets.ts';
+import { isCopyOf, withoutStandIns, withStandIns } from './stand-ins.ts';
 
 const among = (variables: Readonly<Record<string, string>>, more: Partial<SecretSources> = {}) =>
   foundSecrets({ variables: Object.entries(variables), ...more });

@@ -1,5 +1,6 @@
 /** Tells secrets from other values, by their names and their looks. Pure. */
-import { type FoundSecret, secretPartLength } from '#foundation';
+import { secretPartLength } from './hidden-secrets.ts';
+import type { FoundSecret } from './secret-spans.ts';
 
 export type Variable = readonly [name: string, value: string];
 
