@@ -40,6 +40,8 @@ export function waitingPod(image: PodImage, container: object = {}): PodSpec {
 export class LeasedJob implements AsyncDisposable {
   readonly name: string = `ballotproof-${randomBytes(5).toString('hex')}`;
   readonly kubectl: Kubectl;
+  /** Why its pods have no network policies; null: they have them. */
+  whyOpen: string | null = null;
   readonly #architecture: string;
   #uid: string | null = null;
   #renewal: NodeJS.Timeout | undefined;
@@ -85,8 +87,8 @@ export class LeasedJob implements AsyncDisposable {
     try {
       // No pod listens yet. The policies need the Job as their owner.
       const owner = { name: job.name, labels: { [jobLabel]: job.name }, ownerReferences: [job.#asOwner] };
-      const refusal = await createNetworkPolicies(kubectl, owner);
-      if (refusal !== null) say(refusal);
+      job.whyOpen = await createNetworkPolicies(kubectl, owner);
+      if (job.whyOpen !== null) say(job.whyOpen);
       return job;
     } catch (error) {
       await job[Symbol.asyncDispose]().catch(() => null); // its lease ends too

@@ -75,8 +75,12 @@ test('the pods of a Job accept connections only from each other', async () => {
   expect(said).toEqual([]);
 });
 
-test('without the right to create a NetworkPolicy, a command warns and goes on', async () => {
-  const { ofKind, said } = await controller('NetworkPolicy');
+test('without the right to create a NetworkPolicy, only nodes that may reach other machines start', async () => {
+  const { ask, ofKind, said } = await controller('NetworkPolicy');
   expect(said).toEqual([expect.stringMatching(/open to the whole cluster.*create networkpolicies/)]);
-  expect(ofKind('Job')).toHaveLength(1);
+  expect(await ask('create', [wish])).toMatchObject({
+    error: { code: 'USAGE', message: expect.stringContaining('could reach real servers') },
+  });
+  expect(ofKind('Pod')).toEqual([]);
+  expect(await ask('create', [{ ...wish, reachesOutside: true }])).toMatchObject({ result: [{}] });
 });

@@ -48,6 +48,10 @@ export class OwnedPods implements PodApi {
 
   async create(wishes: readonly AskedNode[]): Promise<readonly RunningPod[]> {
     const { job, nodesMax } = this.#parts;
+    if (job.whyOpen !== null && wishes.some(({ reachesOutside }) => !reachesOutside))
+      throw new UsageError(
+        `the nodes could reach real servers: ${job.whyOpen.replace(/\.$/, '')}. Get that right, or write "reachesOutside: true" in the definition.`,
+      );
     const holder = await this.image('ballotproof');
     const pods = await Promise.all(
       wishes.map(async (wish) => {
