@@ -22,6 +22,7 @@ test.each([
   ['MAX_TOKENS', '4096', undefined],
   ['TOKEN_TTL', '60s', undefined],
   ['PASSWORD_FILE', '/run/secrets/DB', undefined],
+  ['PWD', '/home/Ann/shop', undefined],
   ['TLS_KEY', '/certs/server', undefined],
   ['API_KEY', '{key}', undefined],
   ['KEYCLOAK_URL', 'http://keycloak:8080', undefined],
@@ -91,4 +92,75 @@ test('stand-ins give the text back, also for another form of a secret', () => {
   expect(text).toContain('port: 4711');
   expect(withoutStandIns(text, (name) => variables[name] ?? '')).toBe(original);
   expect([original, original.replace('url', 'uri')].map((one) => isCopyOf(text, one))).toEqual([true, false]);
+});
+
+const valuesIn = (sources: Partial<SecretSources>): readonly string[] =>
+  Object.values(among({}, sources)).map(({ value }) => value);
+
+test.each([
+  ['[db]\r\npassword = open-sesame ; old\r\n', 'open-sesame'],
+  ['password = open the sesame', 'open the sesame'],
+  ['db.password=open;se(same', 'open;se(same'],
+  ['db:\n  password: open-sesame # old', 'open-sesame'],
+  ['db: { user: ann, password: open-sesame }', 'open-sesame'],
+  ['password: >-\n  open-sesame\n', 'open-sesame'],
+  ['- name: DB_PASSWORD\n  value: open-sesame', 'open-sesame'],
+  ["api_key = 'open sesame'", 'open sesame'],
+  ['token: a1b2c3d4e5', 'a1b2c3d4e5'],
+  ['{"password" : "open\\"sesame"}', 'open"sesame'],
+  ['requirepass "open sesame"', 'open sesame'],
+  ['user ann on >open-sesame ~* +@all', 'open-sesame'],
+  ['<db><password>open&amp;sesame</password></db>', 'open&sesame'],
+  ['<property name="db.password" value="open-sesame"/>', 'open-sesame'],
+  ['<name>db.password</name>\n<value>open-sesame</value>', 'open-sesame'],
+  ["CREATE USER ann WITH PASSWORD 'open-sesame';", 'open-sesame'],
+  ["CREATE USER ann IDENTIFIED BY 'open-sesame';", 'open-sesame'],
+  ['url = amqp://ann:open-sesame@queue', 'open-sesame'],
+  ['exec store --password "open the sesame"', 'open the sesame'],
+  ['curl -s -u ann:open-sesame db/health', 'open-sesame'],
+  [`Authorization: Basic ${btoa('ann:open-sesame')}`, 'open-sesame'],
+  [`Authorization: Basic ${btoa('admin:admin')}`, btoa('admin:admin')],
+  ['Authorization: Token 0pen-sesame', '0pen-sesame'],
+])('the password of %j is found, and its copy has a stand-in', (text, value) => {
+  const secrets = among({}, { configurations: [text] });
+  expect(hiddenSecrets(`got ${value}.`, secrets)).toMatch(/^got \[[\w.-]+\]\.$/);
+  const copy = withStandIns(text, secrets);
+  expect(copy.text).not.toMatch(/same|a1b2/);
+  expect(withoutStandIns(copy.text, (name) => copy.variables[name] ?? '')).toBe(text);
+});
+
+test.each([
+  'password: true',
+  'password = ""',
+  'password:\n  file: x',
+  'password: {password}',
+  'password = $PASSWORD',
+  'password: *shared',
+  'secrets: [API_TOKEN]',
+  'token: body.revision',
+  'counter_key = elements',
+  'ssl.client.auth=requested',
+  'password_encryption = scram-sha-256',
+  '"jsonwebtoken": "^9.0.0"',
+  '# Basic settings',
+])('%j has no secret', (text) => {
+  expect(valuesIn({ configurations: [text] })).toEqual([]);
+});
+
+test('a program has passwords only in quotes', () => {
+  const lines = ['password = options.password', 'login(token=self.token)', 'SET_KEY = "elements"'];
+  const literals = ['PASSWORD = "first-one"', 'run(["db", "--password", "second-one"])', 'url("db://a:third-one@db")'];
+  expect(valuesIn({ programs: [[...lines, ...literals].join('\n')] }).toSorted()).toEqual([
+    'first-one',
+    'second-one',
+    'third-one',
+  ]);
+});
+
+test('a private key in a definition gets stand-ins', () => {
+  const lines = ['-----BEGIN PRIVATE KEY-----', btoa('not a key '.repeat(5)), btoa('just some words'), '-----END'];
+  const text = `node.key: |\n  ${lines.join('\n  ')} PRIVATE KEY-----\n`;
+  const copy = withStandIns(text, among({}, { texts: [text] }));
+  expect(lines.map((line) => copy.text.includes(line))).toEqual([true, false, false, true]);
+  expect(withoutStandIns(copy.text, (name) => copy.variables[name] ?? '')).toBe(text);
 });

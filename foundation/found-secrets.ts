@@ -1,17 +1,19 @@
 /** Tells secrets from other values, by their names and their looks. Pure. */
 import { secretPartLength } from './hidden-secrets.ts';
+import { quotedValues, settingValues, type Variable, wordValues } from './named-values.ts';
 import type { FoundSecret } from './secret-spans.ts';
 
-export type Variable = readonly [name: string, value: string];
-
 /**
- * `texts`: commands, URLs and files. `names`: those of nodes, services and images. `rules`: texts that are searched in the output, such as
- * alarms. `taken`: the secrets that the definition declares. `declared`: those that Compose declares, which count whatever they look like.
+ * `texts`: commands, URLs and definitions. `configurations`: files with settings, and shell scripts. `programs`: other source code.
+ * `names`: those of nodes, services and images. `rules`: texts that are searched in the output, such as alarms. `taken`: the secrets that
+ * the definition declares. `declared`: those that Compose declares, which count whatever they look like.
  */
 export type SecretSources = Readonly<{
   variables: readonly Variable[];
   declared?: readonly Variable[];
   texts?: readonly string[];
+  configurations?: readonly string[];
+  programs?: readonly string[];
   names?: readonly string[];
   rules?: readonly string[];
   taken?: Readonly<Record<string, string>>;
@@ -35,35 +37,41 @@ const nameOfName = /(?:^|_)(?:user|username|db|database|name|host|vhost)$/i;
 const noSecret =
   /^(?:true|false|yes|no|on|off|none|null|nil|enabled|disabled|auto|required|optional)$|^\$(?:\{.*\}|[A-Z_]+)$|^\{[\w:|]+\}$|^__BALLOTPROOF_|\.(?:pem|key|crt|json|jks|p12|txt)$/i;
 const path = /^(?:\.{0,2}|~)\/[a-z\d_./-]*$/;
-const quantity = /^-?\d{1,7}(?:\.\d+)*\s?(?:[a-z]{1,3}|seconds|minutes|hours|days)?$/i;
+const quantity = /^[-^~]?\d{1,7}(?:\.\d+)*\s?(?:[a-z]{1,3}|seconds|minutes|hours|days)?$/i;
 /** Well-known passwords that are also words of logs, and the words by which crashes are recognized. */
 const commonWord =
   /^(?:pass(?:word)?|secret|token|admin|root|user|guest|test(?:ing)?|example|default|dev(?:elopment)?|local(?:host)?|production|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis|rabbit(?:mq)?|cassandra|elastic|keycloak|database)$|^[a-z]*(?:error|exception|assert|panic|fatal|traceback|segmentation|sanitizer|goroutine|overflow|undefined|terminate)[a-z]*$/i;
 
 const inUrl = /(?:\/\/([^\s:/@"'`]*):([^\s/"'`]+)@|(?<![\w-])([\w-]+):([^\s:/@"'`]+)@(?=tcp\())/g;
-/** As flags, assignments, quoted fields, lines of a configuration and headers have it. */
-const namedInText = [
-  /(?<![\w-])--?([a-z][\w.-]*) +["']?([^\s"'`;&|-][^\s"'`;&|]*)/gi,
-  /(?<![\w.])([a-z][\w.-]*)=["']?([^\s"'`;&,)]+)/gi,
-  /(?<![\w.-])([a-z][\w.-]*)["']?: *["']([^\s"']+)["']/gi,
-  /^[ \t]*([a-z][\w.-]*)[ \t]+([^\s=:]+)$/gim,
-  /\b(X-[\w-]+): *([^\s"',}]+)/gi,
-];
+/** Among the many settings of a file, "key", "token" and "auth" alone mean too many other things. */
+const credentialName =
+  /(?:^| )(?:(?:api|access|secret|private|master|auth|app|admin|root|bearer) ?(?:key|token)s?|masterauth)$/;
 
 /** The secrets among the variables and in the texts, by name. A name that two values have gets a number. */
 export function foundSecrets(sources: SecretSources): Readonly<Record<string, FoundSecret>> {
-  const { variables, texts = [], rules = [], taken = {} } = sources;
+  const { variables, texts = [], configurations = [], programs = [], rules = [], taken = {} } = sources;
   const declared = (sources.declared ?? []).flatMap(withShortLines);
   const named = variables.flatMap(([name, value]) => (nameOfName.test(name) ? value : []));
-  const inUrls = [...variables, ...texts.map((text): Variable => ['URL', text])].flatMap(passwordsInUrls);
+  const files = [...configurations, ...programs.map(literalsOf)];
+  const inUrls = [...variables, ...[...texts, ...files].map((text): Variable => ['URL', text])].flatMap(
+    passwordsInUrls,
+  );
   const names = [...(sources.names ?? []), ...named, ...inUrls.map(({ user }) => user)];
   const inTexts = [...variables.map(([, value]) => value), ...texts].flatMap(variablesIn);
+  const inFiles = [
+    ...[...variables.map(([, value]) => value), ...configurations].flatMap(settingValues),
+    ...[...texts, ...programs].flatMap(quotedValues),
+    ...files.flatMap(wordValues),
+  ].filter(isCredential);
   const candidates = [
     ...variables.filter(isSecret).flatMap(withListed),
     ...inUrls.flatMap(({ variables: own }) => own),
     ...inTexts.filter(isSecret),
     ...declared,
-    ...[...variables, ...inTexts, ...texts.flatMap(passwordsOfTools)].flatMap(credentialsIn),
+    ...[...variables, ...inTexts, ...[...texts, ...files].flatMap(passwordsOfTools), ...inFiles].flatMap(credentialsIn),
+    ...inFiles.filter(isSecret),
+    ...files.flatMap(loginsIn).filter(isSecret),
+    ...texts.flatMap(privateKeysIn),
   ];
   const found: Record<string, FoundSecret> = {};
   const values = new Set(Object.values(taken));
@@ -84,6 +92,7 @@ export function foundSecrets(sources: SecretSources): Readonly<Record<string, Fo
 
 function isSecret([name, value]: Variable): boolean {
   if (value.trim().length < 3 || noSecret.test(value) || path.test(value)) return false;
+  if (/^(?:OLD)?PWD$/.test(name) && value.startsWith('/')) return false;
   const words = wordsOf(name);
   const at = words.findLastIndex((word) => passwordWord.test(word) || tokenWord.test(word));
   if (at < 0 || words.slice(at + 1).some((word) => aboutSecret.test(word))) return false;
@@ -112,7 +121,7 @@ function credentialsIn([name, value]: Variable): readonly Variable[] {
 /** Health checks give passwords to these clients in flags of one letter. */
 function passwordsOfTools(text: string): readonly Variable[] {
   const flag =
-    /\b(?:(?:redis|valkey|keydb)-cli\b[^\n;&|]*? -a +|(?:mysql|mariadb)(?:-?admin)?(?= )[^\n;&|]*? -p)["']?([^\s"'`;&|$]+)/g;
+    /\b(?:(?:redis|valkey|keydb)-cli\b[^\n;&|]*? -a +|(?:mysql|mariadb)(?:-?admin)?(?= )[^\n;&|]*? -p|(?:mongosh|cqlsh|sshpass)(?= )[^\n;&|]*? -p +)["']?([^\s"'`;&|$]+)/g;
   return Array.from(text.matchAll(flag), ([, value = '']): Variable => ['CLIENT_AUTH', value]);
 }
 
@@ -155,13 +164,48 @@ function passwordsInUrls([name, text]: Variable): readonly Readonly<{ user: stri
 }
 
 function variablesIn(text: string): readonly Variable[] {
-  const named = namedInText.flatMap((pattern) =>
-    Array.from(text.matchAll(pattern), ([, name = '', value = '']): Variable => [name, value]),
+  // In a request or a command, "key" is that of the data.
+  return [...wordValues(text), ...loginsIn(text)].filter(([name]) => !/^keys?$/i.test(name));
+}
+
+/** The credentials of HTTP, in headers and in the flags of clients. */
+function loginsIn(text: string): readonly Variable[] {
+  const values = (pattern: RegExp): readonly string[] => Array.from(text.matchAll(pattern), ([, value = '']) => value);
+  const basics = values(/\bBasic ([A-Za-z\d+/]{8,}=*)/gi).flatMap((encoded): Variable[] => {
+    const [, password] = /^[ -9;-~]*:([^\p{Cc}\uFFFD]*)$/u.exec(Buffer.from(encoded, 'base64').toString()) ?? [];
+    return password === undefined ? [] : [encoded, password].map((one) => ['BASIC_PASSWORD', one]);
+  });
+  const tokens = [
+    ...values(/\bBearer ([\w.~+/=-]{8,})/g),
+    ...values(/\bAuthorization["']?: *["']?(?!Basic)\w+ ((?=\S*\d)[\w.~+/=:-]{8,})/gi),
+  ];
+  const passwords = [
+    ...values(/\bcurl\b[^\n;&|]*? (?:-u *|--user[ =])["']?[^\s:"']*:([^\s"'`;&|${]+)(?![^\s"'`;&|])/g),
+    ...values(/^[ \t]*user \S+ [^\n>]*(?<= )>([^\s${]+)(?!\S)/gm),
+  ];
+  return [
+    ...tokens.map((value): Variable => ['TOKEN', value]),
+    ...basics,
+    ...passwords.map((value): Variable => ['PASSWORD', value]),
+  ];
+}
+
+/** Whether a value that may be any setting is meant as a credential: its name says so, or it looks like one. */
+function isCredential([name, value]: Variable): boolean {
+  const words = wordsOf(name);
+  const isNamed = passwordWord.test(words.at(-1) ?? '') || credentialName.test(words.join(' '));
+  return isNamed || (!/^keys?$/i.test(name) && /^\S{8,}$/.test(value) && looksRandom(value));
+}
+
+/** The texts in the quotes of a program, where it has its commands and URLs. */
+function literalsOf(program: string): string {
+  return Array.from(program.matchAll(/(["'`])((?:(?!\1)[^\\\n]|\\.){8,4096})\1/g), ([, , text]) => `: ${text}`).join(
+    '\n',
   );
-  const bearers = Array.from(
-    text.matchAll(/\bBearer ([\w.~+/=-]{8,})/g),
-    ([, value = '']): Variable => ['TOKEN', value],
-  );
-  // In a request or a command, "key" is that of the data. A text may also compute a value.
-  return [...named, ...bearers].filter(([name, value]) => !/^keys?$/i.test(name) && !/^\$|[{(]/.test(value));
+}
+
+/** The lines between the first and the last one of each private key. */
+function privateKeysIn(text: string): readonly Variable[] {
+  const keys = text.matchAll(/-----BEGIN [A-Z ]*PRIVATE KEY-----(?:\s|\\n)*([\w\s+/=\\]{40,}?)(?:\s|\\n)*-----END/g);
+  return Array.from(keys, ([, body = '']): Variable => ['PRIVATE_KEY', body]);
 }

@@ -27,11 +27,12 @@ const patternLengthMax = 256;
 /** A shorter form of a secret is a part of other words by chance. */
 const insideLengthMin = 6;
 
-/** The texts before a password: an assignment, a flag, a line of a configuration, AUTH of Redis, and the message of PostgreSQL. */
+/** The texts before a password: an assignment, a flag, a line of a configuration, AUTH of Redis, XML, SQL, and the message of PostgreSQL. */
 const beforePassword = [
   /(?:pass(?:wo?r?d|phrase)?|pwd|secret|token|[_-]key|auth)\\?["']?[ \t]*[=:][ \t]*\\?["']?$/i,
   /(?:(?:^|[\s"'])--?[\w-]*(?:pass(?:wo?r?d)?|secret|token|auth)|requirepass|masterauth|auth-pass \S+)(?: +["']?|["'], ?["'])$/i,
   /\b(?:AUTH |(?:AUTH|auth)(?:(?:\r\n|\\r\\n)[^\r\\]+){1,3}(?:\r\n|\\r\\n))$/,
+  /(?:<[\w.:-]*(?:pass(?:wo?r?d)?|secret)>|pass(?:wo?r?d)?(?:["'] value=["']|<\/name>\s*<value>)|(?:password|identified by) +')$/i,
   // oxlint-disable-next-line no-control-regex -- the protocol is binary
   /p\0\0\0.$/s,
 ];

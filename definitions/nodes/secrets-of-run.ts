@@ -1,5 +1,5 @@
-/** Collects what may hold secrets: a definition with its settings, its Compose project, and `.env`. */
-import { statSync } from 'node:fs';
+/** Collects what may hold secrets: a definition with its settings, its Compose project, the files that they name, and `.env`. */
+import { readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import {
@@ -14,10 +14,11 @@ import {
   UsageError,
   type Variable,
 } from '#foundation';
-import { type ProjectSource, readProject } from '#harness/cluster';
+import { mountOf, type ProjectSource, readProject } from '#harness/cluster';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import type { LoadedDefinition } from '../definition-file.ts';
 import { declaredRoles } from '../roles/declared-roles.ts';
+import { configurationsIn, namedFiles } from './named-files.ts';
 import { externalNodes } from './node-origins.ts';
 import { sampleLaunch } from './sample-launch.ts';
 import { readSecrets } from './secrets.ts';
@@ -26,6 +27,9 @@ import { defaultSettings } from './versions.ts';
 
 /** A larger file is no text with variables. */
 const fileBytesMax = 2 ** 18;
+
+/** Libraries load files such as `.env.local` without being told. */
+const otherVariables = /^\.env\.(?!example$|sample$|template$|dist$)/;
 
 /** `ofTested`: for a baseline, the secrets of the tested definition. */
 type RunSources = Readonly<{
@@ -54,16 +58,29 @@ export function secretsOfRun(
     ),
   );
   const own = sourcesIn(launches);
+  const settings = Object.entries({ ...defaults, ...set });
+  const indexes = nodes.map((_, index) => String(index));
+  const placeholders = {
+    ...Object.fromEntries(settings.map(([key, value]) => [key, [value]])),
+    node: nodes,
+    index: indexes,
+  };
+  const naming = isBundled ? [] : [text, ...settings.map(([, value]) => value), ...own.texts];
+  const named = namedFiles(naming, dirname(source), { placeholders, known: [source] });
+  const isModule = !/\.(?:ya?ml|json)$/i.test(source);
   const found = foundSecrets({
     variables: [
       ...(composed?.variables ?? []),
-      ...(text === '' ? [] : namedVariables(text, dirname(source))),
+      ...(text === '' ? [] : namedVariables([text, ...named.configurations].join('\n'), dirname(source))),
       ...[isBundled ? {} : defaults, set].flatMap((settings) => plainSettings(settings, definition)),
       ...own.variables,
       ...(definition.pasted?.logins ?? []),
+      ...named.variables,
     ],
     declared: composed?.declared ?? [],
     texts: [...(composed?.texts ?? []), ...own.texts, text],
+    configurations: [...(composed?.configurations ?? []), ...(isModule ? [] : [text]), ...named.configurations],
+    programs: [...(composed?.programs ?? []), ...named.programs],
     names: [name, ...nodes, ...(composed?.names ?? []), ...roles.map((role) => role.definition.image ?? '')],
     rules: [alarms, allowedAlarms, allowedAssertions, leaderLog, ...Object.values(choices)].flat().map(String),
     taken: readSecrets(name, definition),
@@ -102,8 +119,14 @@ export async function projectSources(source: ProjectSource, taken: Settings = {}
     return typeof text === 'string' ? [[key, text]] : [];
   });
   const { variables, texts } = sourcesIn([services, configs, project.variables]);
+  const mounted = Object.values(services)
+    .flatMap(({ volumes = [] }) => volumes.map(mountOf))
+    .flatMap(({ type, source: path }) => (type === 'bind' && path !== undefined ? resolve(project.folder, path) : []));
+  const named = namedFiles([JSON.stringify([services, configs], null, 1)], project.folder, { known: project.paths });
   return {
-    variables: [...variablesOf(project.paths), ...variables, ...ofFiles],
+    variables: [...variablesOf(project.paths), ...variables, ...ofFiles, ...named.variables],
+    configurations: [...named.configurations, ...[...new Set(mounted)].flatMap(configurationsIn)],
+    programs: named.programs,
     declared: [...ofFiles, ...ofTexts],
     texts,
     names: [
@@ -115,9 +138,12 @@ export async function projectSources(source: ProjectSource, taken: Settings = {}
   };
 }
 
-/** The variables of `.env` in a folder, and those that a text takes from the environment, with their defaults in `${NAME:-default}`. */
+/** The variables of `.env` and its like in a folder, and those that a text takes from the environment, with their defaults in `${NAME:-default}`. */
 function namedVariables(text: string, folder: string): readonly Variable[] {
-  const ofFile = Object.entries(parseEnv(secretText(join(folder, '.env')).replaceAll(/\r\n?/g, '\n')));
+  const others = orElse(() => readdirSync(folder), []).filter((name) => otherVariables.test(name));
+  const ofFile = ['.env', ...others.toSorted()].flatMap((name) =>
+    Object.entries(parseEnv(secretText(join(folder, name)).replaceAll(/\r\n?/g, '\n'))),
+  );
   const named = [...text.matchAll(/(?:\$\{?|\benv(?:\.|\[["']))([A-Za-z_]\w*)(?::?-([^}]*)\})?/g)];
   return [
     ...named.map(([, name = '']) => [name, process.env[name]]),

@@ -1,0 +1,74 @@
+/** Finds the files that a definition names, because nodes print their configuration. */
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, extname, join, resolve } from 'node:path';
+import { orElse, type SecretSources, secretFileBytesMax, type Variable } from '#foundation';
+
+export type FileSources = Required<Pick<SecretSources, 'variables' | 'configurations' | 'programs'>>;
+
+/** The values that a placeholder in a path may have, by its name. */
+type Placeholders = Readonly<Record<string, readonly string[]>>;
+
+const program = /\.(?:[cm]?[jt]s|py|rb|go|rs|c|cc|cpp|h|java|kt|scala|clj|exs?|erl|php|pl|lua|cs)$/i;
+const configuration = /\.(?:conf|cnf|cfg|ini|toml|properties|xml|acl|env|ya?ml|json)$/i;
+/** Folders of the machine, and documents. */
+const foreign = /^\/(?:usr|s?bin|lib\w*|proc|sys|dev)\/|^\/etc\/passwd$|\.(?:md|html)$|[/.-]lock(?:\.\w+)?$/;
+const saysPassword = /(?:pass(?:wo?r?d)?|pwd?|secret|token|api.?key)(?:.?(?:file|path))?$/i;
+/** A script may name a configuration, which includes another one. */
+const depthMax = 3;
+
+/** The contents of the text files that a word of `texts` names, relative to `folder`, and of those that these name. `known`: paths to leave out. */
+export function namedFiles(
+  texts: readonly string[],
+  folder: string,
+  { placeholders = {}, known = [] }: Readonly<{ placeholders?: Placeholders; known?: readonly string[] }> = {},
+): FileSources {
+  const [variables, configurations, programs]: [Variable[], string[], string[]] = [[], [], []];
+  const seen = new Set(known.map((path) => resolve(path)));
+  const search = (text: string, depth: number): void => {
+    const words = text.match(/(?:[\p{L}\d_./@+~-]|\{[\w-]+\})+/gu) ?? [];
+    const withSpaces = Array.from(text.matchAll(/["']([^"'\n]{1,200}\.\w+)["']/g), ([, path = '']) => path);
+    for (const [at, word] of [...words, ...withSpaces].entries()) {
+      // Data has too many words to look for each.
+      if (depth > 1 && !/[./]\p{L}/u.test(word)) continue;
+      // A path may begin with a variable for the folder.
+      for (const path of filled(word, placeholders).flatMap((one) => [one, one.replace(/^(?:\{\w+\}|[A-Z_]*)\//, '')]))
+        read(resolve(folder, path), words[at - 1] ?? '', depth);
+    }
+  };
+  const read = (path: string, wordBefore: string, depth: number): void => {
+    const content = seen.has(path) || foreign.test(path) ? '' : textOf(path);
+    seen.add(path);
+    if (content === '') return;
+    if (program.test(path) || /^#!(?!.*sh\b)/.test(content)) return void programs.push(content);
+    configurations.push(content);
+    const name = [basename(path, extname(path)), wordBefore].find((one) => saysPassword.test(one));
+    if (name !== undefined && /^\S+\s*$/.test(content))
+      variables.push([name.replace(/^[.-]+|.?(?:file|path)$/gi, ''), content.trim()]);
+    if (depth < depthMax) search(content, depth + 1);
+  };
+  for (const text of texts) search(text, 1);
+  return { variables, configurations, programs };
+}
+
+/** The texts of the configurations directly in a folder that a service mounts. */
+export function configurationsIn(folder: string): readonly string[] {
+  const names = orElse(() => readdirSync(folder), []).filter((name) => configuration.test(name) && !foreign.test(name));
+  return names.toSorted().map((name) => textOf(join(folder, name)));
+}
+
+function filled(word: string, placeholders: Placeholders): readonly string[] {
+  return Object.entries(placeholders).reduce(
+    (words, [name, values]) =>
+      word.includes(`{${name}}`) ? words.flatMap((one) => values.map((by) => one.split(`{${name}}`).join(by))) : words,
+    [word],
+  );
+}
+
+/** Empty unless it is a text file of the size of a configuration. */
+function textOf(path: string): string {
+  return orElse(() => {
+    const status = statSync(path, { throwIfNoEntry: false });
+    const bytes = status?.isFile() === true && status.size <= secretFileBytesMax ? readFileSync(path) : null;
+    return bytes === null || bytes.includes(0) ? '' : bytes.toString();
+  }, '');
+}
