@@ -7,6 +7,8 @@ type Choices = Pick<SystemDefinition, 'choices' | 'hunt'>;
 /** A value of `--set`, as `key=value`, with a stand-in for its secret. */
 export function storedSetting(setting: string, definition: Choices = {}): string {
   const [, key = '', value = ''] = /^([^=]*)=(.*)$/s.exec(setting) ?? [];
+  // A suite gives stand-ins without knowing the choices.
+  if (Object.hasOwn(definition.choices ?? {}, key)) return withSecretsBack(setting, `the setting "${key}"`);
   const secrets = foundSecrets({ variables: plainSettings({ [key]: value }, definition) });
   const isWhole = Object.values(secrets).some((secret) => secret.value === value && secret.kind !== 'public');
   const { text, variables } = withStandIns(value, isWhole ? { [key]: { value, kind: 'rare' } } : secrets, {

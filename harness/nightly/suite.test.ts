@@ -1,8 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import { withoutStandIns } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { readSuite, type Suite } from './suite.ts';
+import { readSuite, type Suite, storedSuite } from './suite.ts';
 
 let directory = '';
 beforeEach(() => {
@@ -63,3 +64,30 @@ test.each([
   expect(() => read(text)).toThrow(why);
   expect(() => read(text)).toThrow(/^[^\n]*$/);
 });
+
+function forgetStandIns(): void {
+  onTestFinished(() => {
+    for (const name of Object.keys(process.env)) if (name.startsWith('BALLOTPROOF_SET_')) delete process.env[name];
+  });
+}
+
+test('the commands and the copy of a suite have stand-ins for secrets, whose values the commands inherit', () => {
+  forgetStandIns();
+  const text = `tests:
+  - run register --set 'password=open sesame' --set mode=fast
+  - { command: "hunt --set=password={word}", word: [first-one, second-one] }
+`;
+  const { tests } = read(text);
+  const copy = storedSuite(join(directory, 'nightly.yaml'));
+  expect(JSON.stringify([tests, copy])).not.toMatch(/sesame|-one/);
+  expect(withoutStandIns(copy, (name) => process.env[name] ?? '')).toBe(text);
+  expect(read(copy).tests).toEqual(tests);
+});
+
+test.each([String.raw`run --set password=open\$sesame`, '{ command: "run --set password={word}", word: [dragon] }'])(
+  'a secret for which no stand-in works is refused: %s',
+  (entry) => {
+    forgetStandIns();
+    expect(() => read(`tests:\n  - ${entry}\n`)).toThrow(/nightly.yaml:2: a secret of this test cannot be kept out/);
+  },
+);

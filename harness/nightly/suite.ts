@@ -1,8 +1,9 @@
 import * as z from 'zod/mini';
-import { oneOf, suggestion, UsageError } from '#foundation';
+import { oneOf, orElse, suggestion, textIn, UsageError } from '#foundation';
 import { knownBugOf, knownBugSchema } from '#harness/judge';
 import { is, YamlValue } from '#harness/plan';
 import type { KnownBug } from '#interfaces';
+import { standsFor, suiteWithStandIns } from './adapters/suite-stand-ins.ts';
 import { retestCommands } from './subcommand/retest-commands.ts';
 
 /** A suite of tests for one night. */
@@ -63,9 +64,38 @@ const suiteFile = is.fields({
 /** The keys of a suite file. `npm run docs:generate` makes schemas/suite.json and their reference from it. */
 export const suiteSchema: is.Schema = suiteFile;
 
-/** Reads a suite file. @throws UsageError with the line */
+/** Reads a suite file. Its commands have stand-ins for their secrets. @throws UsageError with the line */
 export function readSuite(path: string): Suite {
-  const file = YamlValue.read(path);
+  return suiteIn(YamlValue.read(path, storedSuite(path)));
+}
+
+/** The text of a suite file as a night stores it, with stand-ins for its secrets. @throws UsageError with the line */
+export function storedSuite(path: string): string {
+  const text = textIn(path);
+  const originals = commandsIn(YamlValue.read(path, text));
+  const copy = suiteWithStandIns(
+    text,
+    originals.map(({ command }) => command),
+  );
+  const copied = copy === text ? originals : orElse(() => commandsIn(YamlValue.read(path, copy)), []);
+  const wrong = originals.find(({ command }, at) => !standsFor(copied[at]?.command ?? '', command));
+  if (wrong === undefined) return copy;
+  throw wrong.item.error(
+    'a secret of this test cannot be kept out of the store. Write __BALLOTPROOF_SET_PASSWORD__ in its place, and put it into the variable BALLOTPROOF_SET_PASSWORD.',
+  );
+}
+
+function commandsIn(file: YamlValue): readonly Readonly<{ command: string; item: YamlValue }>[] {
+  const given = file.parsed(suiteFile);
+  return (['tests', 'controls'] as const).flatMap((key) =>
+    (given[key] ?? []).flatMap((entry, index) => {
+      const item = file.at(key, index);
+      return combinations(entry, item).map(({ command }) => ({ command, item }));
+    }),
+  );
+}
+
+function suiteIn(file: YamlValue): Suite {
   const given = file.parsed(suiteFile);
   const testsIn = (key: 'tests' | 'controls'): readonly Readonly<{ test: SuiteTest; place: string }>[] =>
     (given[key] ?? []).flatMap((item, index) =>

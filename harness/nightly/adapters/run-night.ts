@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { durationMs, errorLine, oneLine, type Reason, screenSize, shownPath, textIn } from '#foundation';
+import { durationMs, errorLine, oneLine, type Reason, screenSize, shownPath } from '#foundation';
 import { memoryFolder, type TestRunner } from '#harness/run';
 import { isWorker } from '#harness/search';
 import { secondsWithin } from '../bug-time.ts';
@@ -22,7 +22,7 @@ import { stepText, waitingTests } from '../night-progress.ts';
 import { performNight } from '../perform-night.ts';
 import { parseShard, readShards, testsOfShard } from '../shards.ts';
 import { type ShrinkContext, shrinkFinding } from '../shrink-finding.ts';
-import { readSuite, type Suite, type SuiteTest } from '../suite.ts';
+import { readSuite, type Suite, type SuiteTest, storedSuite } from '../suite.ts';
 import { summaryOfFiles } from '../summary-of-files.ts';
 import { folderOfSystem, readHistory } from './read-history.ts';
 import { runRecorded } from './run-recorded.ts';
@@ -185,7 +185,7 @@ export async function mergeNights(
     : await beforeNight(store, options.say, read);
   const started = new Date();
   using _ = NightFiles.claim(store);
-  const files = NightFiles.create(store, textIn(suitePath), started);
+  const files = NightFiles.create(store, storedSuite(suitePath), started);
   files.markAs({ ...wholeSuite, isMerged: true });
   // The store of the merge, or those of the shards, may have lost their earlier nights.
   const ledger = before.reduce(withBugsOf, files.earlier.ledger);

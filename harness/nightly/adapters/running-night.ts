@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { counted, errorLine, lacksRoom, orElse, type Reason, ReservedRoom, StoreFull, textIn } from '#foundation';
+import { counted, errorLine, lacksRoom, orElse, type Reason, ReservedRoom, StoreFull } from '#foundation';
 import { storedDoubts } from '#harness/judge';
 import { shardOfRecords } from '#upgrade';
 import { bugShare } from '../bug-time.ts';
@@ -18,7 +18,7 @@ import { NightFiles } from '../night-files.ts';
 import { endingWords } from '../night-words.ts';
 import { oldNightsLine, pruneNights } from '../old-nights.ts';
 import { testsOfShard } from '../shards.ts';
-import { readSuite, type Suite } from '../suite.ts';
+import { readSuite, type Suite, storedSuite } from '../suite.ts';
 import { summaryOfFiles } from '../summary-of-files.ts';
 import { timeOfName } from './night-names.ts';
 
@@ -58,7 +58,7 @@ export class RunningNight implements Disposable {
     const { store, shard, signal, say } = place;
     const resources = this.#resources;
     const now = new Date();
-    const text = textIn(path);
+    const text = storedSuite(path);
     const last = NightFiles.unfinished(store, shard);
     const isContinued = last !== null && last.suiteText === text && isOfShard(last, place);
     if (last !== null && !isContinued) close(last, place);
