@@ -47,6 +47,7 @@ export { firstBuildObstacle } from './nodes/first-build.ts';
 export { advertisedAddress, giveUp, listeningPort, requireProgram, writeLines } from './nodes/local-form.ts';
 export { ownImage } from './nodes/node-origins.ts';
 export { holdsCode } from './nodes/program-files.ts';
+export { readSecrets } from './nodes/secrets.ts';
 export { composeSources, projectSources, secretsOfRun } from './nodes/secrets-of-run.ts';
 export { sharedLaunch } from './nodes/shared-launch.ts';
 export { effectiveSettings, storedSetting } from './nodes/stored-settings.ts';

@@ -1,15 +1,20 @@
-import { launchOf, originOfLaunch } from '#definitions';
+import { composeSources, launchOf, originOfLaunch, readSecrets, secretsOfRun } from '#definitions';
+import type { Secrets } from '#foundation';
 import type { ProgramOrigin } from '#interfaces';
 import { loadDefinition } from './load-definition.ts';
 
-/** Where the program comes from that a definition runs in an environment. Starts nothing. @throws UsageError */
+/** Where the program comes from that a definition runs in an environment, and the secrets that its build may print. Starts nothing. @throws UsageError */
 export async function programOrigin(
   source: string,
   {
     environment,
     ...given
   }: Readonly<{ environment: string; set: Readonly<Record<string, string>>; image: string | null }>,
-): Promise<ProgramOrigin & Readonly<{ runsImages: boolean }>> {
-  const launch = launchOf(await loadDefinition(source), environment, given);
-  return { ...(await originOfLaunch(launch)), runsImages: launch.form === 'image' };
+): Promise<ProgramOrigin & Readonly<{ runsImages: boolean; secrets: Secrets }>> {
+  const loaded = await loadDefinition(source);
+  const { name, definition } = loaded;
+  const launch = launchOf(loaded, environment, given);
+  const found = secretsOfRun(loaded, { set: given.set, nodes: [], composed: await composeSources(name, definition) });
+  const secrets = { ...found, ...readSecrets(name, definition) };
+  return { ...(await originOfLaunch(launch)), runsImages: launch.form === 'image', secrets };
 }

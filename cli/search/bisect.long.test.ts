@@ -101,6 +101,11 @@ test.each([
     `${program}build: echo no compiler >&2; exit 3\n`,
     'does not run: the build ended with status 3: no compiler.',
   ],
+  [
+    'a build that prints passwords',
+    `${program}environment: { DB_PASSWORD: open-sesame }\nbuild: echo no open-sesame at https://ci:$((6 * 7))nd-one@packages >&2; exit 3\n`,
+    'status 3: no [DB_PASSWORD] at https://ci:[URL_PASSWORD]@packages.',
+  ],
   ['a fixed image', `${clients}image: kv:1\nport: 80\n`, 'runs the image kv:1, which no commit changes'],
   ['a build that would replace an image', `${clients}image: kv:1\nport: 80\nbuild: exit 1\n`, '$BALLOTPROOF_IMAGE'],
 ])('%s is refused', async (_, definition, reason) => {

@@ -60,7 +60,10 @@ async function runCommand(
   if (signal.aborted) return noResult;
   const line = stderr.split('\n').find((one) => /\berror\b/i.test(one)) ?? lastLine(stderr);
   return failed
-    ? broken(`the build ended with status ${exitCode ?? 'none'}${line && `: ${withoutStepKeys(line)}`}`, tree)
+    ? broken(
+        `the build ended with status ${exitCode ?? 'none'}${line && `: ${tree.hidden(withoutStepKeys(line))}`}`,
+        tree,
+      )
     : null;
 }
 

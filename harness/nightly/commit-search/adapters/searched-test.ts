@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { parse } from 'yaml';
-import { orElse, textIn, UsageError } from '#foundation';
+import { orElse, type Secrets, textIn, UsageError } from '#foundation';
 import { isWithin } from '#harness/cluster';
 import { YamlValue } from '#harness/plan';
 import { type Rate, systemOfFile, testFileSchema } from '#harness/search';
@@ -13,7 +13,7 @@ import { type Repository, repositoryOf, trackedFiles } from './repository.ts';
 export type OriginOf = (
   source: string,
   run: Readonly<{ environment: string; set: Readonly<Record<string, string>>; image: string | null }>,
-) => Promise<ProgramOrigin & Readonly<{ runsImages: boolean }>>;
+) => Promise<ProgramOrigin & Readonly<{ runsImages: boolean; secrets: Secrets }>>;
 
 /** A test file whose system can be built from the commits of a repository. */
 export type SearchedTest = Readonly<{
@@ -26,6 +26,8 @@ export type SearchedTest = Readonly<{
   build: string | null;
   /** Whether `build` makes the image that `imageVariable` names. */
   buildsImage: boolean;
+  /** Those of the definition (default: none). */
+  secrets?: Secrets;
   recorded: Rate | null;
   /** It changes with all that decides how often a commit fails. */
   hash: string;
@@ -74,6 +76,7 @@ export async function searchedTest(path: string, originOf: OriginOf): Promise<Se
     definition: relative(root, source),
     build: origin.build,
     buildsImage,
+    secrets: origin.secrets,
     recorded: failed,
     hash: hash('sha256', JSON.stringify([keys, origin.build])).slice(0, 12),
     textFor: (tree) => {

@@ -1,6 +1,6 @@
 import { copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { withoutRepository } from '#foundation';
+import { foundSecrets, hiddenSecrets, type Variable, withoutRepository } from '#foundation';
 import { removeAbandonedCheckouts, ScratchCheckout, type TaggedImages } from '#harness/cluster';
 import { BorrowedRepository } from './borrowed-repository.ts';
 import { LentPackages } from './lent-packages.ts';
@@ -53,6 +53,14 @@ export class WorkTree implements AsyncDisposable {
   /** The folder of the definition. */
   get project(): string {
     return dirname(join(this.tree, this.#test.definition));
+  }
+
+  /** A line that a command has printed in it, without secrets. A build also has those of the whole environment, and of files of its own. */
+  hidden(line: string): string {
+    const variables = Object.entries(process.env).map(([name, value = '']): Variable => [name, value]);
+    const text = hiddenSecrets(line, this.#test.secrets ?? {});
+    // What is hidden already keeps its name.
+    return hiddenSecrets(text, foundSecrets({ variables, texts: [text.replaceAll(/\[[\w.-]+\]/g, '{}')] }));
   }
 
   /** Call it once, before the first checkout. @throws UsageError */
