@@ -1,5 +1,5 @@
 import { appendFileSync, fstatSync, openSync, readSync, writeFileSync } from 'node:fs';
-import { cutLog, hiddenLog, hiddenSecrets, type Secrets, secretPartLength, storeFull } from '#foundation';
+import { cutLog, endOutsideSecrets, hiddenLog, hiddenSecrets, type Secrets, storeFull } from '#foundation';
 import { callNumber, syscall } from '#simulator/tracer';
 import { FALLOC_FL_KEEP_SIZE, FALLOC_FL_PUNCH_HOLE } from '#simulator/tracer/constants';
 import { Timer } from '../clock/agenda.ts';
@@ -67,7 +67,10 @@ export class HostLog {
       isLast = this.#readBytes + bytes.length >= size;
       // The rest of a secret may follow.
       if (hasSecrets && !(isLast && isComplete))
-        bytes = bytes.subarray(0, bytes.lastIndexOf('\n') + 1 || (isLast ? 0 : endOutsideSecrets(bytes, secrets)));
+        bytes = bytes.subarray(
+          0,
+          bytes.lastIndexOf('\n') + 1 || (isLast ? 0 : endOutsideSecrets(bytes.toString('latin1'), secrets)),
+        );
       this.#readBytes += bytes.length;
       this.#append(hasSecrets ? Buffer.from(this.#hidden(bytes.toString(), secrets)) : bytes, bytes);
     }
@@ -100,13 +103,4 @@ export class HostLog {
     if (shown.length > 0)
       this.#marks.push([this.#logBytes, clock.epochSeconds * 1000 + Math.floor(this.#writtenAtNs / MS)]);
   }
-}
-
-/** A place near the end of a very long line at which a cut leaves no secret readable. */
-function endOutsideSecrets(bytes: Buffer, secrets: Secrets): number {
-  const reach = 4 * secretPartLength;
-  const hidden = (from: number, to: number): string => hiddenSecrets(bytes.toString('utf8', from, to), secrets);
-  for (let end = bytes.length - reach; end > bytes.length / 2; end -= 1)
-    if (hidden(end - reach, end) + hidden(end, end + reach) === hidden(end - reach, end + reach)) return end;
-  return bytes.length;
 }

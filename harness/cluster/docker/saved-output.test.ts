@@ -24,3 +24,12 @@ test.each([1, 5, 1000])('lines are joined again from parts that arrive in chunks
   expect(pieces.join('')).toBe('between\npässword\nlast\n');
   expect(pieces.filter((piece) => !piece.endsWith('\n'))).toEqual([]);
 });
+
+test('a very long line is not held in memory', async () => {
+  const parts = Array.from({ length: 256 }, () => part(1, 'x'.repeat(2 ** 14)));
+  const lengths: number[] = [];
+  for await (const piece of wholeLines(Readable.from(parts), { PASSWORD: 'open-sesame' }))
+    lengths.push(...piece.map(({ text }) => text.length));
+  expect(Math.max(...lengths)).toBeLessThan(2 ** 21);
+  expect(lengths.reduce((sum, length) => sum + length)).toBe(2 ** 22 + 1);
+});

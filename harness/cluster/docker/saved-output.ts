@@ -1,7 +1,7 @@
 import { constants, open } from 'node:fs/promises';
 import { StringDecoder } from 'node:string_decoder';
 import type Docker from 'dockerode';
-import type { Secrets } from '#foundation';
+import { BegunLine, type Secrets } from '#foundation';
 import { type LogMark } from '#interfaces';
 import { unlessRefused } from './engine.ts';
 import { logText, type StampedLines, withoutStamp } from './stamped-lines.ts';
@@ -46,7 +46,7 @@ export class SavedOutput {
     const file = await open(this.#path, constants.O_WRONLY | constants.O_CREAT);
     try {
       let atBytes = before.at(-1)?.[0] ?? 0;
-      for await (const lines of wholeLines(output)) {
+      for await (const lines of wholeLines(output, this.#secrets)) {
         atBytes += (await file.write(logText(lines, this.#secrets, marks, this.#path), atBytes)).bytesWritten;
       }
       await file.truncate(atBytes);
@@ -59,10 +59,13 @@ export class SavedOutput {
 
 /**
  * The text in the engine's stream of a container's output, in pieces that end with a line. The engine splits long lines into parts, and
- * mixes the parts of standard output and standard error. They are joined again, so that no secret is split.
+ * mixes the parts of standard output and standard error. They are joined again, so that no secret is split. Only a very long line stays in pieces.
  */
-export async function* wholeLines(output: AsyncIterable<Buffer>): AsyncGenerator<readonly StampedLines[]> {
-  const sources = new Map<number, { decoder: StringDecoder; begun: string; unixMs: number | null }>();
+export async function* wholeLines(
+  output: AsyncIterable<Buffer>,
+  secrets: Secrets = {},
+): AsyncGenerator<readonly StampedLines[]> {
+  const sources = new Map<number, { decoder: StringDecoder; begun: BegunLine; unixMs: number | null }>();
   let unread = Buffer.alloc(0);
   for await (const chunk of output) {
     unread = Buffer.concat([unread, chunk]);
@@ -70,19 +73,24 @@ export async function* wholeLines(output: AsyncIterable<Buffer>): AsyncGenerator
     // A header has the source in its first byte, and the length of the part in its last four.
     while (unread.length >= headerBytes && unread.length >= headerBytes + unread.readUInt32BE(4)) {
       const end = headerBytes + unread.readUInt32BE(4);
-      const source = sources.get(unread.readUInt8(0)) ?? { decoder: new StringDecoder(), begun: '', unixMs: null };
+      const source = sources.get(unread.readUInt8(0)) ?? {
+        decoder: new StringDecoder(),
+        begun: new BegunLine(secrets),
+        unixMs: null,
+      };
       sources.set(unread.readUInt8(0), source);
       const { bytes, unixMs } = withoutStamp(unread.subarray(headerBytes, end));
       source.unixMs = unixMs;
-      const text = source.decoder.write(bytes);
-      const lineEnd = text.lastIndexOf('\n') + 1;
-      if (lineEnd > 0) lines.push({ text: `${source.begun}${text.slice(0, lineEnd)}`, unixMs });
-      source.begun = lineEnd > 0 ? text.slice(lineEnd) : `${source.begun}${text}`;
+      const text = source.begun.add(source.decoder.write(bytes));
+      if (text !== '') lines.push({ text, unixMs });
       unread = unread.subarray(end);
     }
     if (lines.length > 0) yield lines;
   }
-  for (const { begun, unixMs } of sources.values()) if (begun !== '') yield [{ text: `${begun}\n`, unixMs }];
+  for (const { begun, unixMs } of sources.values()) {
+    const rest = begun.end();
+    if (rest !== '') yield [{ text: `${rest}\n`, unixMs }];
+  }
 }
 
 /** The client library offers a stream only together with following, which does not end while the container runs. */

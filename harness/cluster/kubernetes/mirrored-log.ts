@@ -1,6 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
-import type { Secrets } from '#foundation';
+import { BegunLine, type Secrets } from '#foundation';
 import { type LogMark } from '#interfaces';
 import { logText } from '../docker/stamped-lines.ts';
 import { longPollMs } from './pod-holder.ts';
@@ -15,13 +15,14 @@ export class MirroredLog {
   readonly #read: ReadLog;
   readonly #secrets: Secrets;
   readonly #decoder = new StringDecoder();
+  readonly #begun: BegunLine;
   #readBytes = 0;
-  #begun = '';
 
   constructor(path: string, read: ReadLog, secrets: Secrets) {
     this.#path = path;
     this.#read = read;
     this.#secrets = secrets;
+    this.#begun = new BegunLine(secrets);
     appendFileSync(path, '');
   }
 
@@ -35,7 +36,8 @@ export class MirroredLog {
     // The log of a running node may never stop growing.
     const endMs = hasEnded ? Number.POSITIVE_INFINITY : performance.now() + longPollMs;
     while ((await this.#copy(0)) && performance.now() < endMs);
-    if (hasEnded && this.#begun !== '') this.#append('\n');
+    const rest = hasEnded ? this.#begun.end() : '';
+    if (rest !== '') this.#append(`${rest}\n`);
   }
 
   /** False: there was nothing new. */
@@ -45,17 +47,12 @@ export class MirroredLog {
     // Another read may have brought some of it.
     const fresh = part.subarray(this.#readBytes - fromBytes);
     this.#readBytes += fresh.length;
-    this.#append(this.#decoder.write(fresh));
+    this.#append(this.#begun.add(this.#decoder.write(fresh)));
     return part.length > 0;
   }
 
-  #append(more: string): void {
-    const lineEnd = more.lastIndexOf('\n') + 1;
-    if (lineEnd > 0) {
-      const lines = { text: `${this.#begun}${more.slice(0, lineEnd)}`, unixMs: Date.now() };
-      appendFileSync(this.#path, logText([lines], this.#secrets, this.stamps, this.#path));
-      this.#begun = '';
-    }
-    this.#begun += more.slice(lineEnd);
+  #append(text: string): void {
+    if (text !== '')
+      appendFileSync(this.#path, logText([{ text, unixMs: Date.now() }], this.#secrets, this.stamps, this.#path));
   }
 }

@@ -2,7 +2,7 @@ import { type ChildProcess, execFileSync, type StdioOptions, spawn } from 'node:
 import { appendFileSync, closeSync, constants, openSync, rmSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
-import { hiddenLog, OperatingError, type Secrets } from '#foundation';
+import { BegunLine, hiddenLog, OperatingError, type Secrets } from '#foundation';
 import type { Command, Exit, LineRouter } from '#interfaces';
 import { logSizeBytes, readLogFrom } from '../log-file.ts';
 
@@ -125,19 +125,14 @@ export function signalProcess(pid: number, name: NodeJS.Signals): void {
   }
 }
 
-/** A longer line is written in pieces. */
-const lineLengthMax = 1_000_000;
-
 /**
  * A pipe whose output is appended to a log, line by line and without secrets. The caller gives `descriptor` to a process and closes it.
  * `drained` resolves when all writers have closed it.
  */
 function secretFilter(logPath: string, secrets: Secrets): Readonly<{ descriptor: number; drained: Promise<void> }> {
   const { socket: input, descriptor } = newPipe(logPath, 'read');
-  let pending = '';
-  const write = (end: number): void => {
-    const text = pending.slice(0, end);
-    pending = pending.slice(end);
+  const begun = new BegunLine(secrets);
+  const write = (text: string): void => {
     try {
       appendFileSync(logPath, hiddenLog(text, secrets, logPath));
     } catch (error) {
@@ -146,11 +141,8 @@ function secretFilter(logPath: string, secrets: Secrets): Readonly<{ descriptor:
   };
   const { promise: drained, resolve } = Promise.withResolvers<void>();
   input.setEncoding('utf8').unref();
-  input.on('data', (chunk: string) => {
-    pending += chunk;
-    write(pending.length > lineLengthMax ? pending.length : pending.lastIndexOf('\n') + 1);
-  });
-  input.on('end', () => write(pending.length));
+  input.on('data', (chunk: string) => write(begun.add(chunk)));
+  input.on('end', () => write(begun.end()));
   input.on('error', () => undefined); // `close` follows every error
   input.on('close', () => resolve());
   return { descriptor, drained };
