@@ -5,7 +5,7 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { isCutLog } from './cut-log.ts';
 import { type Secrets, textPieces } from './hidden-secrets.ts';
-import { base64Forms, secretForms } from './secret-forms.ts';
+import { base64Forms, encodedForms, secretForms } from './secret-forms.ts';
 
 /** `shown` stands in the log for the characters from `at` on in the forms of the secret `name`. */
 type Gap = readonly [shown: string, name: string, at: number, length: number];
@@ -89,7 +89,12 @@ function formsOf(name: string, secrets: Secrets): string {
   const value = typeof secret === 'string' ? secret : secret.value;
   const forms =
     known.get(name) ??
-    [...secretForms(value), ...base64Forms(`:${value}`), Buffer.from(value).toString('latin1')].join('\n');
+    [
+      ...secretForms(value),
+      ...base64Forms(`:${value}`),
+      Buffer.from(value).toString('latin1'),
+      ...encodedForms(value),
+    ].join('\n');
   allForms.set(secrets, known.set(name, forms));
   return forms;
 }

@@ -44,3 +44,15 @@ test.each(['k9?', 'k9?x', 'k9?x~', 'k9?x~T', 'k9?x~T2'])(
     }
   },
 );
+
+test.each([
+  ['hexadecimal digits', Buffer.from('Op<en>/ses&ame').toString('hex')],
+  ['capital hexadecimal digits', Buffer.from('Op<en>/ses&ame').toString('hex').toUpperCase()],
+  ['XML', 'Op&lt;en&gt;/ses&amp;ame'],
+  ['a URL with small letters', 'Op%3cen%3e%2fses%26ame'],
+  ['UTF-16', 'Op<en>/ses&ame'.replaceAll(/.(?!$)/g, '$&\0')],
+])('a secret is hidden in %s', (_, form) => {
+  const value = 'Op<en>/ses&ame';
+  for (const secret of [value, { value, kind: 'rare' } as const])
+    expect(hiddenSecrets(`got ${form}.`, { PASSWORD: secret })).toBe('got [PASSWORD].');
+});

@@ -13,7 +13,7 @@ type Parts = Readonly<{ names: ReadonlyMap<string, string>; lengths: readonly nu
 const known = new WeakMap<Secrets, Parts>();
 
 /**
- * Replaces each secret in `text` by its name in brackets: as it is, URL-encoded, escaped for JSON and in base64. Each line of a secret is
+ * Replaces each secret in `text` by its name in brackets: as it is, and in the forms of `secretForms` and `encodedForms`. Each line of a secret is
  * also replaced, and so is any part of `secretPartLength` characters of a declared one.
  */
 export function hiddenSecrets(text: string, secrets: Secrets): string {
@@ -114,10 +114,9 @@ function partsOf(secrets: Secrets): Parts {
   const names = new Map<string, string>();
   const found = { ...foundSecretsOf(secrets, 'rare', 'short', 'public') };
   for (const [name, secret] of Object.entries(declaredSecrets(secrets))) {
-    if (isInAnyText(secret)) {
-      found[name] = secret;
-      continue;
-    }
+    // Its rarer forms count only as a whole.
+    found[name] = secret;
+    if (isInAnyText(secret)) continue;
     for (const form of secretForms(secret).flatMap((whole) => whole.split('\n').map((line) => line.trim()))) {
       const length = Math.min(form.length, secretPartLength);
       for (let at = 0; length > 0 && at + length <= form.length; at += 1) names.set(form.slice(at, at + length), name);

@@ -1,5 +1,7 @@
 /** Fewer characters of base64 are part of too many other texts. */
 const insideLengthMin = 4;
+/** The hexadecimal digits of a shorter secret may be a number or an id. */
+const encodedLengthMin = 6;
 
 /** The ways in which programs write a secret: as it is, URL-encoded, escaped for JSON and in base64. */
 export function secretForms(secret: string): readonly string[] {
@@ -16,6 +18,24 @@ export function secretForms(secret: string): readonly string[] {
     secret.replaceAll(/\s+/g, ' '),
     ...[secret, ...base64].flatMap((form) => [form, ...urlForms(form)]),
   ];
+}
+
+/** Rarer forms, whose parts also occur by chance: in hexadecimal digits, in UTF-16, escaped for XML, and with other escapes for URLs. */
+export function encodedForms(secret: string): readonly string[] {
+  if (secret.length < encodedLengthMin) return [];
+  const hex = Buffer.from(secret).toString('hex');
+  const wide = Buffer.from(secret, 'utf16le').toString('latin1');
+  const xml = secret.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+  const inAttribute = (double: string, single: string): string => xml.replaceAll('"', double).replaceAll("'", single);
+  return [
+    ...[hex, hex.replaceAll(/../g, '%$&')].flatMap((form) => [form, form.toUpperCase()]),
+    // Without its last zero, it fits both orders of bytes.
+    wide.replace(/\0$/, ''),
+    xml,
+    ...["'", '&apos;', '&#39;', '&#x27;'].map((single) => inAttribute('&quot;', single)),
+    inAttribute('&#34;', '&#39;'),
+    ...urlForms(secret).map((form) => form.replaceAll(/%[\dA-F]{2}/g, (escaped) => escaped.toLowerCase())),
+  ].filter((form) => form !== secret);
 }
 
 /** A secret in base64, also in the alphabet for URLs: alone, and inside a longer text. */

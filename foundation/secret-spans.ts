@@ -1,4 +1,4 @@
-import { base64Forms, secretForms } from './secret-forms.ts';
+import { base64Forms, encodedForms, secretForms } from './secret-forms.ts';
 
 /**
  * A secret that no definition lists, so hiding it must do no harm. A `rare` one does not occur by chance, and is hidden everywhere. The
@@ -89,7 +89,7 @@ function rareForms(name: string, value: string): readonly Form[] {
   const linesOf = (text: string): readonly string[] =>
     text.includes('\n') ? (text.match(/\S.*\S/g) ?? []).filter(({ length }) => length >= lineLengthMin) : [text];
   // Binary data is searched as Latin-1.
-  const texts = [...secretForms(value), Buffer.from(value).toString('latin1')].flatMap(linesOf);
+  const texts = [...secretForms(value), Buffer.from(value).toString('latin1'), ...encodedForms(value)].flatMap(linesOf);
   return Array.from(new Set(texts), (text) => ({ name, text }));
 }
 

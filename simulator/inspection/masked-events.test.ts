@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import type { CaptureEvent } from './capture-events.ts';
 import { maskedEvents } from './masked-events.ts';
@@ -18,4 +19,16 @@ test('the compressed headers of an HTTP/2 client are masked, and its data stays'
   expect(masked([2, preface + frame(1, 'abc') + frame(0, 'def')])).toEqual([
     preface + frame(1, '***') + frame(0, 'def'),
   ]);
+});
+
+test('the tokens and cookies of a login are masked', () => {
+  expect(masked([2, 'GET / HTTP/1.1\r\nAuthorization: Bearer abc\r\nCookie: id=1\r\nHost: db\r\n\r\n'])).toEqual([
+    'GET / HTTP/1.1\r\nAuthorization: Bearer ***\r\nCookie: ****\r\nHost: db\r\n\r\n',
+  ]);
+});
+
+test('a compressed body is masked only if it has a secret', () => {
+  const [login = '', other = ''] = ['password=open-sesame', 'value=1'].map((text) => gzipSync(text).toString('latin1'));
+  const stars = '*'.repeat(login.length - 14);
+  expect(masked([2, `${login} ${other}`])).toEqual([`${login.slice(0, 10)}${stars}${login.slice(-4)} ${other}`]);
 });

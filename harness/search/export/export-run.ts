@@ -2,7 +2,16 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { readHistory, type VerdictKind } from '#checker';
-import { declaredSecrets, fileTextOrNull, gistOfLine, isObject, OperatingError, orElse, readJson } from '#foundation';
+import {
+  declaredSecrets,
+  fileTextOrNull,
+  gistOfLine,
+  hasDataSecrets,
+  isObject,
+  OperatingError,
+  orElse,
+  readJson,
+} from '#foundation';
 import { type JudgedRun, type Told, workloadOfRun } from '#harness/judge';
 import {
   blamedOperations,
@@ -74,7 +83,8 @@ export async function exportRun(run: RepeatableRun, request: ExportRequest): Pro
   const judged = { ...staged.results, reproduce: reproduceLine(copy, null, archived.run) };
   const repeatable = record === null ? null : await open(files.directory, staged.source);
   const declared = Object.keys(declaredSecrets(secrets));
-  const hasSecrets = declared.length > 0;
+  // No search finds every encoding of a secret in a message.
+  const hasSecrets = hasDataSecrets(secrets);
   const tried =
     repeatable &&
     (await tryCopy(stage, { stored: run, copy: repeatable }, { runner, hasSecrets, clean: clean.output }));
