@@ -1,4 +1,4 @@
-import { hash } from 'node:crypto';
+import { generateKeyPairSync, hash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -47,4 +47,19 @@ test('the cache does not outgrow its limit', async () => {
 test('the hash in a run cannot name another file', async () => {
   await keepPrograms(inputs('key'));
   expect(await keptProgram('../../key')).toBeNull();
+});
+
+test.each([
+  ['pkcs8', 'pem'],
+  ['pkcs8', 'der'],
+  ['sec1', 'der'],
+] as const)('a private key is not kept, but its public key is: %s in %s', async (type, format) => {
+  const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  const key =
+    format === 'pem' ? privateKey.export({ type, format: 'pem' }) : privateKey.export({ type, format: 'der' });
+  const contents = [key, publicKey.export({ type: 'spki', format: 'der' })];
+  const files = contents.map((content, at) => [join(folder, `file-${at}`), hash('sha256', content)] as const);
+  for (const [at, [path]] of files.entries()) writeFileSync(path, contents[at] ?? '');
+  await keepPrograms({ files: Object.fromEntries(files) });
+  expect(await Promise.all(files.map(([, digest]) => keptProgram(digest)))).toEqual([null, expect.any(String)]);
 });

@@ -4,15 +4,15 @@
  */
 import { randomUUID } from 'node:crypto';
 import { constants } from 'node:fs';
-import { chmod, copyFile, readdir, rename, rm, stat, utimes } from 'node:fs/promises';
+import { chmod, copyFile, readdir, readFile, rename, rm, stat, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
-import { cachePath, hasHash, madeFolder, maskedPrefix, type Secrets } from '#foundation';
+import { cachePath, hasHash, madeFolder, maskedPrefix, type Secrets, secretFileBytesMax } from '#foundation';
 import { places } from '#simulator';
 import type { SimulationRecord } from './simulation-record.ts';
 
 const cacheBytesMax = 2 * 2 ** 30;
 
-/** Keeps the inputs of a run. A cache that cannot be written does not harm the run. */
+/** Keeps the inputs of a run, except private keys. A cache that cannot be written does not harm the run. */
 export async function keepPrograms(
   record: Pick<SimulationRecord, 'files'>,
   secrets: Secrets = {},
@@ -26,7 +26,7 @@ export async function keepPrograms(
     const partial = join(folder, `.saving-${randomUUID()}`);
     try {
       const { size, atime, mtime } = await stat(path);
-      if (size > bytesMax / 4) continue;
+      if (size > bytesMax / 4 || (await holdsPrivateKey(path, size))) continue;
       await copyFile(path, partial, constants.COPYFILE_FICLONE);
       await utimes(partial, atime, mtime);
       // It may have been rebuilt since the run.
@@ -56,6 +56,16 @@ export function programsOf({ files }: Pick<SimulationRecord, 'files'>): readonly
   return Object.entries(files).filter(
     ([path]) => !path.startsWith(`${places.packages}/`) && !path.includes('/__pycache__/'),
   );
+}
+
+/** In a text, in JSON, in a key store of Java, or in DER as PKCS #1, #8, #12 and SEC 1 begin. A program may have keys for its self-tests. */
+async function holdsPrivateKey(path: string, size: number): Promise<boolean> {
+  const content = size > secretFileBytesMax ? '' : await readFile(path, 'latin1');
+  if (content.startsWith('\x7fELF')) return false;
+  const inText = /-----BEGIN [A-Z ]*PRIVATE KEY(?: BLOCK)?-----(?:\s|\\[rn]|[\w-]+: .*)*[A-Za-z\d+/]{40}/;
+  // oxlint-disable-next-line no-control-regex -- the formats are binary
+  const inBinary = /^(?:\xfe\xed\xfe\xed|\xce\xce\xce\xce|0(?:[\0-\x80]|\x81.|\x82..)\x02\x01[\0\x01\x03][\x02\x040])/s;
+  return inText.test(content) || inBinary.test(content);
 }
 
 async function removeUnused(folder: string, bytesMax: number): Promise<void> {
