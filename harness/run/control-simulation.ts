@@ -8,7 +8,7 @@ import {
   supervisedInterferences,
 } from '#harness/cluster';
 import type { PlannedTest, RunPlan } from '#harness/plan';
-import { type RunEvent, readObservations, readPlan, runFiles } from '#harness/stored';
+import { maskInStore, type RunEvent, readObservations, readPlan, runFiles } from '#harness/stored';
 import { ask, places } from '#simulator';
 import { testCluster } from './test-cluster.ts';
 
@@ -37,6 +37,7 @@ export async function controlSimulation(
     Math.random = () => rng.fraction(); // the seeded one of V8 differs between versions of Node
     ask('realign');
     const test = await open(plan, ask('secrets'));
+    maskInStore(files.directory, test.system.secrets ?? {}, JSON.stringify(plan));
     ask('realign');
     const onceOf = process.env[onceVariable];
     if (onceOf !== undefined) return await controlOnce(test.system, onceOf, controllerEvents);

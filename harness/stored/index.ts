@@ -3,7 +3,8 @@
  *
  * Entry point: `openRun` for a new run, and `runFiles` for a stored one.
  *
- * Invariant: it needs no cluster, and its readers give today's types, with the help of `#upgrade`.
+ * Invariant: all writes into a store pass `store-door.ts`, which masks secrets. It needs no cluster, and its readers
+ * give today's types, with the help of `#upgrade`.
  */
 
 export { AnswerFolder, type AnswerPlace } from './adapters/answer-folder.ts';
@@ -52,6 +53,7 @@ export {
   simulationModel,
   simulationRecord,
 } from './simulation-record.ts';
+export { maskInStore, storeCopy, storeEssential, storeJson, storeStream, storeText, storeWhole } from './store-door.ts';
 export {
   otherVersionText,
   planAsStored,

@@ -1,8 +1,9 @@
 import { mkdirSync, readFileSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
-import { makeFolder, OperatingError, type Secrets, storeRefused, withStandIns, writeJson } from '#foundation';
+import { makeFolder, OperatingError, type Secrets, storeRefused, withStandIns } from '#foundation';
 import { type RunPlan, storedPlan } from '#harness/plan';
 import { makeStore } from './make-store.ts';
+import { maskInStore, storeJson } from './store-door.ts';
 
 /** The files of a run, apart from its results, which have their own reader. Paths are absolute. */
 export type RunFiles = Readonly<{
@@ -142,7 +143,8 @@ export function createRun(
   try {
     const directory = newDirectory(join(resolve(storeDirectory), folder), name);
     const files = runFiles(directory);
-    writeJson(files.plan, storedPlan(plan));
+    maskInStore(storeDirectory, secrets, JSON.stringify(storedPlan(plan)));
+    storeJson(files.plan, storedPlan(plan), { isExact: true });
     writeFileSync(files.history, ''); // so that a run that is killed before its first operation can be checked
     mkdirSync(files.nodes);
     // A bundled system has no file to keep: the run's commit identifies its definition.

@@ -1,7 +1,8 @@
 import { readdirSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { claimFolder, isObject, orElse, ReservedRoom, readJson, writeEssential } from '#foundation';
+import { claimFolder, isObject, orElse, ReservedRoom, readJson } from '#foundation';
 import { newDirectory } from '../run-store.ts';
+import { storeEssential } from '../store-door.ts';
 
 /** Each command has a folder in `parent`, with its report in `file`. Commands with the same `key` continue each other. */
 export type AnswerPlace = Readonly<{ parent: string; file: string; key: string }>;
@@ -52,7 +53,7 @@ export class AnswerFolder implements Disposable {
 
   /** Replaces a file, also on a full disk. False: it could not be written. */
   write(name: string, text: string): boolean {
-    const isWritten = writeEssential(join(this.directory, name), text);
+    const isWritten = storeEssential(join(this.directory, name), text);
     this.#room.growTo(2 * Buffer.byteLength(text));
     return isWritten;
   }

@@ -1,8 +1,9 @@
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { orElse } from '#foundation';
 import type { Clock } from '#interfaces';
 import { type LogMark } from '#interfaces';
+import { storeText } from '../store-door.ts';
 
 /** When the lines of a node's log were written, in milliseconds since the run began. Stored beside the log. */
 export type LogTimes = Readonly<{
@@ -61,7 +62,7 @@ export class LogTimer {
     if (marks.length === 0) return;
     const times: LogTimes = { version: 1, lateMs: logStamps === undefined ? this.#lateMs : null, marks };
     try {
-      writeFileSync(timesPath(files.log), `${JSON.stringify(times)}\n`);
+      storeText(timesPath(files.log), `${JSON.stringify(times)}\n`);
     } catch {
       // The cluster must still be removed. The page says that the lines have no times.
     }
