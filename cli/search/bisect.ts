@@ -17,10 +17,9 @@ import {
   toCopy,
   UsageError,
   visibleText,
-  writeJson,
 } from '#foundation';
 import { type CommitSearch, runsOfSearch, searchCommit, searchSentence, shortCommit } from '#harness/nightly';
-import { makeStore } from '#harness/stored';
+import { makeStore, storeJson } from '#harness/stored';
 import { programOrigin } from '#systems';
 import { upgradeCommitSearch } from '#upgrade';
 import { type HelpPage, withHelp } from '../help-page.ts';
@@ -65,12 +64,12 @@ async function bisectCommand(testPath: string, options: BisectOptions): Promise<
     signal: interrupts.stop,
     originOf: programOrigin,
     onProgress: (sofar, line) => {
-      writeJson(statePath, sofar);
+      storeJson(statePath, sofar);
       say(oneLine(visibleText(line)));
     },
   });
   if (search.obstacle !== null) throw new UsageError(search.obstacle);
-  writeJson(statePath, search);
+  storeJson(statePath, search);
   const result = { version: 1, file: testPath, sentence: searchSentence(search), ...search };
   printResult(options, result, () => searchText(search, testPath, options));
   return search.end?.kind === 'commit' ? exitStatus.valid : exitStatus.unknown;

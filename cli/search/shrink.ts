@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs';
 import {
   findRun,
   fitsScenarios,
@@ -25,6 +24,7 @@ import {
 } from '#foundation';
 import { environmentNames, traitsOf } from '#harness/plan';
 import { type RepeatableRun } from '#harness/search';
+import { storeText } from '#harness/stored';
 import { sayFirst } from '../built-in-notice.ts';
 import { printResult, say } from '../print.ts';
 import { commandProgress, logOnly } from '../progress/show-progress.ts';
@@ -98,7 +98,7 @@ async function shrinkScenario(asked: RunSource, options: ShrinkOptions): Promise
   const request = { keepsHarm, isForNodes: environment !== undefined, timeLimitMs, out, store };
   const found = await shrinkRun(asked, { ...request, stop: runner.stop, say, observe: showSteps() });
   if (found === null) return runner.stop.aborted ? 'stopped' : 'none';
-  if (svg !== undefined) writeFileSync(svg, shrunkSvg(found));
+  if (svg !== undefined) storeText(svg, shrunkSvg(found));
   if (environment === undefined) {
     printResult(options, shrunkReport(found), () => shrunkText(found, svg));
     return 'shrunk';

@@ -1,16 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { type RunSource } from '#cluster-node/simulator';
 import { readPaxosPlan } from '#cluster-node/system';
-import {
-  askedWorkers,
-  durationMs,
-  exitStatus,
-  oneOf,
-  refuseWithoutFolder,
-  UsageError,
-  wholeNumber,
-  writeJson,
-} from '#foundation';
+import { askedWorkers, durationMs, exitStatus, oneOf, refuseWithoutFolder, UsageError, wholeNumber } from '#foundation';
 import { moveEarlyToSimulate } from '#harness/cluster';
 import { environmentNames, traitsOf } from '#harness/plan';
 import { readExplained } from '#harness/report';
@@ -26,7 +17,7 @@ import {
   stoppedReplayText,
   writeSceneTest,
 } from '#harness/search';
-import { runFiles } from '#harness/stored';
+import { runFiles, storeJson } from '#harness/stored';
 import { loadSystem, repeatableRun } from '#systems';
 import { printResult, say } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
@@ -158,7 +149,7 @@ export async function shrinkPlanCommand(
     shrunkPlanText(result, { isExact: run.isSupervised || result.from !== run.files.directory, test }),
   );
   if (result.shrunk === null) return exitStatus.unknown;
-  if (out !== undefined) writeJson(out, result);
+  if (out !== undefined) storeJson(out, result);
   return exitStatus.invalid;
 }
 

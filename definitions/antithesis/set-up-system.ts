@@ -1,10 +1,10 @@
 import { rmdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { orElse, readJson, type Secrets, timeStamp, UsageError, writeJson } from '#foundation';
+import { orElse, readJson, type Secrets, timeStamp, UsageError } from '#foundation';
 import { externalNodeNames, type FoundNode, superviseRun } from '#harness/cluster';
 import { type OptionHelp, type PlannedTest, prepareRun, type TestedSystem, traitsOf } from '#harness/plan';
 import type { RunExecution } from '#harness/run';
-import { createRun, type StoredRun } from '#harness/stored';
+import { createRun, type StoredRun, storeJson } from '#harness/stored';
 import type { NodesInRoles } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import type { SystemDefinition } from '../definition.ts';
@@ -190,7 +190,7 @@ async function surveyServices(run: StoredRun, execution: RunExecution): Promise<
   // Without test commands, a service that fails so soon may be the workload.
   const mayLast = services.all.filter(({ end }) => end === null || services.commands.length > 0);
   const lasting = mayLast.filter(({ exits }) => !exits.some(isSuccess)).map(({ name }) => name);
-  writeJson(run.files.observations, { lasting, holders: services.holders } satisfies Survey);
+  storeJson(run.files.observations, { lasting, holders: services.holders } satisfies Survey);
 }
 
 /** No service is a node yet, so each may end. */

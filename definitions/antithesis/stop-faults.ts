@@ -1,5 +1,6 @@
-import { chmodSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { storeText } from '#harness/stored';
 import type { Clock, FaultInjector } from '#interfaces';
 
 const everyMs = 200;
@@ -26,7 +27,7 @@ export class StopFaults implements Disposable {
     const folder = join(directory, 'stop-faults');
     this.#folders.push(folder);
     mkdirSync(join(folder, 'requests'), { recursive: true });
-    writeFileSync(join(folder, 'run'), script);
+    storeText(join(folder, 'run'), script);
     chmodSync(join(folder, 'run'), 0o755);
     return { ANTITHESIS_STOP_FAULTS: join(folder, 'run') };
   }
@@ -58,7 +59,7 @@ export class StopFaults implements Disposable {
 
   /** Answers requests until `signal` aborts. A calm counts from the end of the last heal. */
   async serve(clock: Clock, signal: AbortSignal): Promise<void> {
-    for (const folder of this.#folders) writeFileSync(join(folder, 'served'), '');
+    for (const folder of this.#folders) storeText(join(folder, 'served'), '');
     for (let untilNs = 0; !signal.aborted; await clock.sleep(everyMs, signal).catch(() => undefined)) {
       const requests = this.#folders.flatMap((folder) =>
         readdirSync(join(folder, 'requests')).map((name) => join(folder, 'requests', name)),

@@ -1,6 +1,13 @@
-import { seededRng, writeJson } from '#foundation';
+import { seededRng } from '#foundation';
 import { FileRecorder, type RunExecution, startCluster } from '#harness/run';
-import { assertionRecords, exitText, type RunObservations, relativeTo, type StoredRun } from '#harness/stored';
+import {
+  assertionRecords,
+  exitText,
+  type RunObservations,
+  relativeTo,
+  type StoredRun,
+  storeJson,
+} from '#harness/stored';
 import type { Cluster, FaultInjector, RunningService, SeenSetUp, UnexpectedExit } from '#interfaces';
 import { performFaults } from '#nemesis';
 import { CommandRuns } from '../commands/command-runs.ts';
@@ -61,7 +68,7 @@ export async function testSetUp(run: StoredRun, execution: RunExecution): Promis
   const ended = services.all.filter((one) => one.end !== null && services.exitsOf(one).some(isSuccess));
   const deviations = started.deviations?.() ?? [];
   const stopNotes = started.stopNotes?.() ?? [];
-  writeJson(run.files.observations, {
+  storeJson(run.files.observations, {
     version: 1,
     isInterrupted: signal.aborted,
     steps: null,

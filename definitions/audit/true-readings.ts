@@ -1,6 +1,7 @@
 import { rmSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { hiddenNotesOf, readJson, type Secrets, type WrittenLines, writeJson, writtenLines } from '#foundation';
+import { hiddenNotesOf, readJson, type Secrets, type WrittenLines, writtenLines } from '#foundation';
+import { storeJson } from '#harness/stored';
 import type { LineTaker } from './for-each-line.ts';
 
 type Place = Parameters<LineTaker>[1];
@@ -39,7 +40,7 @@ export class TrueReadings<Reading> {
   /** Call it after the last line. */
   store(): void {
     if (this.#written === null || this.hasGaps) return;
-    if (Object.keys(this.#kept).length > 0) writeJson(`${this.#log}.json`, this.#kept);
+    if (Object.keys(this.#kept).length > 0) storeJson(`${this.#log}.json`, this.#kept);
     rmSync(hiddenNotesOf(this.#log), { force: true });
   }
 }

@@ -1,7 +1,8 @@
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { cutSecrets, distinctHider, errorMessage, hiddenSecrets, type Secrets } from '#foundation';
+import { storeStream } from '#harness/stored';
 import type { NodeOutput } from '#interfaces';
 import { type CheckedClaim, type Claim, checkedClaim, MalformedClaim } from './claim.ts';
 import { jsonClaims } from './json-claims.ts';
@@ -51,7 +52,7 @@ export async function collectClaims(
       ({ claim, mayBeTorn }) => !mayBeTorn || (claim.event === 'vote' && whole.has(ballotKey(claim))),
     );
     const path = join(directory, 'claims', `${node}.jsonl`);
-    await writeFile(
+    await storeStream(
       path,
       kept
         .map(({ claim }) => `${JSON.stringify(hidden(withNames(claim, node, names, proposers.includes(node))))}\n`)

@@ -1,7 +1,7 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OpType } from '#checker';
-import { exitText } from '#harness/stored';
+import { exitText, storeText } from '#harness/stored';
 import type { Exit, Recorder } from '#interfaces';
 
 /** The value of an operation, whose `f` is the name of the command. `output`: a file of the run. `status`: a number, or a signal. */
@@ -94,7 +94,7 @@ export class CommandRuns<Command extends RunnableCommand> {
     recorder?.record({ ...op, type: 'invoke', value });
     const variables = variablesOf?.(command, number) ?? {};
     const { exit, output } = await service.execute([path], variables, stop);
-    writeFileSync(join(directory, value.output), output);
+    storeText(join(directory, value.output), output);
     // The end of a container kills its commands. Unless a fault caused that end, the run reports it.
     const wentDown = exit !== null && 'signal' in exit && service.life?.()?.start !== start;
     const outcome =

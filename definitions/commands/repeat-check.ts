@@ -1,10 +1,9 @@
-import { writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { type Op, pairOps } from '#checker';
 import { hiddenSecrets, type Secrets } from '#foundation';
 import { PrivateFolder } from '#harness/cluster';
-import { opHider } from '#harness/stored';
+import { opHider, storeText } from '#harness/stored';
 import type { CheckAttempts, CommandEnd, FinalCheckRequest } from '#interfaces';
 import { CommandRuns, outputFolder, type RunnableCommand } from './command-runs.ts';
 import { runScript } from './run-script.ts';
@@ -70,12 +69,12 @@ function trueHistory(
   const hasSecret = hidden.some((op, at) => op !== ops[at]);
   const folder = hasSecret ? new PrivateFolder(tmpdir(), dirname(dirname(stored))) : null;
   const path = folder === null ? stored : join(folder.path, 'history.json');
-  writeFileSync(path, historyText(ops));
+  storeText(path, historyText(ops), { isExact: true });
   return {
     path,
     [Symbol.dispose]: () => {
       folder?.[Symbol.dispose]();
-      if (hasSecret) writeFileSync(stored, historyText(hidden));
+      if (hasSecret) storeText(stored, historyText(hidden));
     },
   };
 }

@@ -1,7 +1,7 @@
-import { hiddenSecrets, writeJson } from '#foundation';
+import { hiddenSecrets } from '#foundation';
 import type { RunPlan } from '#harness/plan';
 import { type RunExecution, startCluster } from '#harness/run';
-import type { StoredRun } from '#harness/stored';
+import { type StoredRun, storeJson } from '#harness/stored';
 import type { Look, System } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { type LookRequest, watchServices } from './watch-services.ts';
@@ -22,7 +22,7 @@ export function watchedSystem(given: System, request: LookPlan['look'], { files 
   if (request === 'settings')
     return {
       ...given,
-      prepare: async (first, signal) => writeJson(files.observations, await given.askSettings?.(first, signal)),
+      prepare: async (first, signal) => storeJson(files.observations, await given.askSettings?.(first, signal)),
     };
   const { firstSteps: _first, roleSteps: _ofRoles, ...system } = given;
   const hidden = (text: string): string => hiddenSecrets(text, system.secrets ?? {});
@@ -33,7 +33,7 @@ export function watchedSystem(given: System, request: LookPlan['look'], { files 
       requests: one.requests.filter(({ path }) => one.paths.includes(path) || writtenPath(hidden(path), []) === path),
       logTail: hidden(one.logTail),
     }));
-    writeJson(files.observations, seen);
+    storeJson(files.observations, seen);
   };
   return { ...system, ...equalNodes([]), look: { services: request.services.map(({ name }) => name), watch } };
 }

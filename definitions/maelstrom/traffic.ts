@@ -1,6 +1,6 @@
-import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readJson, writeJson } from '#foundation';
+import { readJson } from '#foundation';
+import { storeJson, storeText } from '#harness/stored';
 import type { MaelstromSettings } from './maelstrom-settings.ts';
 
 /** `servers`: the messages that have no client at either end. `dropped`: by partitions. */
@@ -47,11 +47,11 @@ export class Traffic {
 
   store(hint: string | null): void {
     if (this.#lines !== '') this.#flush();
-    writeJson(join(this.#directory, countsName), { ...this.#counts, hint });
+    storeJson(join(this.#directory, countsName), { ...this.#counts, hint });
   }
 
   #flush(): void {
-    appendFileSync(join(this.#directory, networkLogName), this.#lines);
+    storeText(join(this.#directory, networkLogName), this.#lines, { flag: 'a' });
     this.#lines = '';
   }
 }

@@ -1,6 +1,7 @@
-import { appendFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileTextOrNull } from '#foundation';
+import { storeText } from '#harness/stored';
 
 const fileName = 'admin-ports.jsonl';
 
@@ -18,7 +19,7 @@ export class AdminPorts implements Disposable {
   /** Records the port of a node. It replaces that of an earlier start. */
   add(node: string, port: number): void {
     const line: Line = { node, port };
-    appendFileSync(this.#path, `${JSON.stringify(line)}\n`);
+    storeText(this.#path, `${JSON.stringify(line)}\n`, { flag: 'a' });
   }
 
   /** Removes the file, because no node runs any more. */

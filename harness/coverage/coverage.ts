@@ -1,8 +1,7 @@
-import { writeFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { errorMessage, fileHash, fileTextOrNull, makeFolder, orElse } from '#foundation';
 import type { CoverageOption } from '#harness/plan';
-import type { RunFiles } from '#harness/stored';
+import { type RunFiles, storeText } from '#harness/stored';
 import { lastAtMost, type NewProgram, type ReachedProgram } from '#simulator';
 import { NotCoverable, type ProgramBlocks } from './blocks.ts';
 import { cachedBlocks, cachedList } from './cached-blocks.ts';
@@ -143,7 +142,7 @@ export class Coverage {
       .join('');
     const write = (): string => {
       makeFolder(dirname(lcov));
-      writeFileSync(lcov, text);
+      storeText(lcov, text);
       return lcov;
     };
     const { change } = this;

@@ -2,8 +2,8 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HistoryVerdict, Op } from '#checker';
-import { cutSecrets, hiddenSecrets, isObject, orElse, readJson, type Secrets, writeJson } from '#foundation';
-import { opHider, type RunFiles, valueSecrets } from '#harness/stored';
+import { cutSecrets, hiddenSecrets, isObject, orElse, readJson, type Secrets } from '#foundation';
+import { opHider, type RunFiles, storeJson, valueSecrets } from '#harness/stored';
 import type { RunFacts } from './run-facts.ts';
 
 /** The values of a run that its history has in another form. They are only in memory. */
@@ -24,7 +24,7 @@ export class TrueValues {
     if (op.index === 0) this.#values.clear();
     if (this.#hide(op) === op) return;
     // The run itself reports a full disk.
-    if (this.#values.size === 0) orElse(() => writeJson(this.#path, null), undefined);
+    if (this.#values.size === 0) orElse(() => storeJson(this.#path, null), undefined);
     this.#values.set(op.index, JSON.stringify(op.value));
   }
 
@@ -75,7 +75,7 @@ export async function judgeTrueValues(
     return stored.value;
   }
   const kept = { ...hiddenInResult(real.value, secrets), note };
-  writeJson(path, kept);
+  storeJson(path, kept);
   return kept;
 }
 

@@ -1,17 +1,8 @@
-import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import {
-  claimFolder,
-  fileTextOrNull,
-  hasLivingOwner,
-  jsonOrNull,
-  makeFolder,
-  orElse,
-  UsageError,
-  writeEssential,
-} from '#foundation';
+import { claimFolder, fileTextOrNull, hasLivingOwner, jsonOrNull, makeFolder, orElse, UsageError } from '#foundation';
 import { listInIndex } from '#harness/report';
-import { makeStore } from '#harness/stored';
+import { makeStore, storeEssential, storeText } from '#harness/stored';
 import { nextName, timeOfName } from './adapters/night-names.ts';
 import type { Bug, Ledger } from './ledger/bug.ts';
 import { ledgerOfNights } from './ledger/stored-ledger.ts';
@@ -76,8 +67,8 @@ export class NightFiles {
     const files = new NightFiles(store, nextName(namesIn(store), now));
     makeFolder(files.directory);
     try {
-      writeFileSync(files.suitePath, suiteText);
-      writeFileSync(files.journal.path, '');
+      storeText(files.suitePath, suiteText, { isExact: true });
+      storeText(files.journal.path, '');
     } catch (error) {
       rmSync(files.directory, { recursive: true, force: true });
       throw error;
@@ -113,8 +104,8 @@ export class NightFiles {
     };
     const { directory } = new NightFiles(store, `${nextName(namesIn(store), now)}${notStartedSuffix}`);
     mkdirSync(directory);
-    writeFileSync(join(directory, 'summary.md'), summaryMarkdown(summary));
-    writeFileSync(join(store, nightsName, 'index.html'), indexOfNights(shownNights(store, summary), store));
+    storeText(join(directory, 'summary.md'), summaryMarkdown(summary));
+    storeText(join(store, nightsName, 'index.html'), indexOfNights(shownNights(store, summary), store));
     listInIndex(store, directory, indexedNight(summary, store));
   }
 
@@ -175,12 +166,14 @@ export class NightFiles {
 
   /** Those of fixed bugs too, so that the newest night has all. False: the disk has refused one. */
   writeTests(bugs: readonly Bug[]): boolean {
-    return bugs.every((bug) => bug.test === null || writeEssential(this.testPath(bug), bug.test.text));
+    return bugs.every(
+      (bug) => bug.test === null || storeEssential(this.testPath(bug), bug.test.text, { isExact: true }),
+    );
   }
 
   /** Stores which part of the suite the night has. */
   markAs(part: Part): void {
-    writeEssential(join(this.directory, 'shard.json'), JSON.stringify(part));
+    storeEssential(join(this.directory, 'shard.json'), JSON.stringify(part));
   }
 
   /** False: the disk has refused one. `usesReserve`: whether they may use up the reserved room, which is for the last reports. */
@@ -193,7 +186,7 @@ export class NightFiles {
       [summaryName]: `${JSON.stringify(summary, null, 2)}\n`,
     };
     return Object.entries(texts)
-      .map(([name, text]) => writeEssential(join(this.directory, name), text, room))
+      .map(([name, text]) => storeEssential(join(this.directory, name), text, { room }))
       .every(Boolean);
   }
 
@@ -227,7 +220,7 @@ export class NightFiles {
   #writePages(): boolean {
     const { store } = this;
     const page = indexOfNights(shownNights(store), store);
-    return writeEssential(join(store, nightsName, 'index.html'), page, this.directory);
+    return storeEssential(join(store, nightsName, 'index.html'), page, { room: this.directory });
   }
 }
 

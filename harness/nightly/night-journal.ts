@@ -1,5 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
-import { appendEssential, jsonOrNull, orElse } from '#foundation';
+import { jsonOrNull, orElse } from '#foundation';
+import { storeEssential } from '#harness/stored';
 import { recordOf } from './ledger/stored-ledger.ts';
 import type { NightRecord } from './night.ts';
 import { journalLine } from './subcommand/record-findings.ts';
@@ -21,7 +22,7 @@ export class NightJournal {
   /** It never throws. */
   add(record: NightRecord): void {
     const waiting = [...this.#unwritten, record];
-    const refused = waiting.findIndex((one) => !appendEssential(this.path, journalLine(this.path, one)));
+    const refused = waiting.findIndex((one) => !storeEssential(this.path, journalLine(this.path, one), { flag: 'a' }));
     this.#unwritten = refused < 0 ? [] : waiting.slice(refused);
   }
 

@@ -1,6 +1,7 @@
 /** Files that only save work for the index page of a large store. They may be missing or out of date. */
 import { join } from 'node:path';
-import { fileTextOrNull, jsonOrNull, makeFolder, orElse, writeEssential } from '#foundation';
+import { fileTextOrNull, jsonOrNull, makeFolder, orElse } from '#foundation';
+import { storeEssential } from '#harness/stored';
 
 const folderName = '.index';
 
@@ -11,7 +12,7 @@ export function readCache(store: string, name: 'runs' | 'hunts'): unknown {
 
 /** Replaces a file of the cache, if the disk allows it. */
 export function writeCache(store: string, name: 'runs' | 'hunts', value: object): void {
-  orElse(() => writeEssential(join(cacheFolder(store), `${name}.json`), JSON.stringify(value)), false);
+  orElse(() => storeEssential(join(cacheFolder(store), `${name}.json`), JSON.stringify(value)), false);
 }
 
 /** Creates the folder of the cache if it is missing, and returns its path. */

@@ -2,7 +2,8 @@
 import { appendFileSync, closeSync, existsSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { VerdictKind } from '#checker';
-import { claimFolder, isObject, jsonOrNull, orElse, writeEssential } from '#foundation';
+import { claimFolder, isObject, jsonOrNull, orElse } from '#foundation';
+import { storeEssential } from '#harness/stored';
 import { cacheFolder, readCache, writeCache } from './index-cache.ts';
 
 /** A run in the list of its store: a line of `index.jsonl`. */
@@ -107,7 +108,7 @@ function compact(store: string): void {
   const { runs, bytes } = linesFrom(old.fd, 0);
   const existing = lastOfEach(runs).filter(({ directory }) => existsSync(`${store}/${directory}`));
   if (existing.length === runs.length) return;
-  if (!writeEssential(runListPath(store), existing.map((run) => `${JSON.stringify(run)}\n`).join(''))) return;
+  if (!storeEssential(runListPath(store), existing.map((run) => `${JSON.stringify(run)}\n`).join(''))) return;
   for (const late of linesFrom(old.fd, bytes).runs) appendRun(store, late);
 }
 

@@ -16,9 +16,8 @@ import {
   styleOf,
   wayBack,
   wideTable,
-  writeEssential,
 } from '#foundation';
-import { triesFolder } from '#harness/stored';
+import { storeEssential, triesFolder } from '#harness/stored';
 import { readCache, writeCache } from './index-cache.ts';
 import { appendRun, type IndexedRun, latestRuns, runListPath, runsShownMax } from './run-list.ts';
 import type { RunResults } from './stored-results.ts';
@@ -51,7 +50,7 @@ type ShownJobs = Readonly<{ jobs: readonly IndexedJob[]; olderHunts: number }>;
 export function listInIndex(store: string, directory: string, job: IndexedJob): void {
   const path = join(directory, listedName);
   if (JSON.stringify(jsonOrNull(fileTextOrNull(path) ?? '')) === JSON.stringify(job)) return;
-  if (writeEssential(path, `${JSON.stringify(job, null, 2)}\n`)) writeIndex(store);
+  if (storeEssential(path, `${JSON.stringify(job, null, 2)}\n`)) writeIndex(store);
   // Until then, a worker may be writing the same pages.
   if (job.word !== 'running') linkRunsTo(job, resolve(store));
 }
@@ -101,7 +100,7 @@ export function writeIndex(store: string): void {
   const hasTries = existsSync(join(store, triesPage));
   if (jobs.length === 0 && !hasTries && !existsSync(runListPath(store))) return rmSync(path, { force: true });
   const outer = storeAround(store);
-  writeEssential(path, indexPage(latestRuns(store), { jobs, olderHunts }, { hasTries, isOfTries: outer !== null }));
+  storeEssential(path, indexPage(latestRuns(store), { jobs, olderHunts }, { hasTries, isOfTries: outer !== null }));
   if (outer !== null && fileTextOrNull(join(outer, 'index.html'))?.includes(`href="${triesPage}"`) !== true)
     writeIndex(outer);
 }

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { isObject, type ReasonId, readJson, shellQuoted, UsageError, writeJson } from '#foundation';
+import { isObject, type ReasonId, readJson, shellQuoted, UsageError } from '#foundation';
 import type { Judgement, Told, Violation } from '#harness/judge';
 import { planOfStored, type StoredPlan } from '#harness/plan';
-import type { RunFiles } from '#harness/stored';
+import { type RunFiles, storeJson } from '#harness/stored';
 import { upgradeResults } from '#upgrade';
 import type { Explained } from './explained.ts';
 
@@ -54,7 +54,7 @@ export function hasResults(files: RunFiles): boolean {
 }
 
 export function writeResults(files: RunFiles, results: RunResults): void {
-  writeJson(resultsPath(files), results);
+  storeJson(resultsPath(files), results);
 }
 
 /** Only `export` needs the path, to pack the file. */

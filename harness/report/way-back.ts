@@ -1,8 +1,8 @@
 /** The links from the pages of a run to the pages above them: the index, and the hunt, nightly run or certificate that names the run. */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { fileTextOrNull, isObject, jsonOrNull, orElse, type PageAbove, replaceFile, wayBack } from '#foundation';
-import { runFiles, triesFolder } from '#harness/stored';
+import { fileTextOrNull, isObject, jsonOrNull, orElse, type PageAbove, wayBack } from '#foundation';
+import { runFiles, storeWhole, triesFolder } from '#harness/stored';
 
 /** The content of `parents.json`: the first job of each kind that has named the run. */
 type Parents = Readonly<Partial<Record<(typeof kinds)[number], PageAbove>>>;
@@ -37,10 +37,10 @@ export function linkToJob(directory: string, kind: keyof Parents, job: Readonly<
   const parents = parentsOf(directory);
   if (parents[kind] !== undefined || !existsSync(files.plan)) return;
   const link: PageAbove = { href: relative(directory, job.page), text: job.text };
-  replaceFile(files.parents, `${JSON.stringify({ ...parents, [kind]: link })}\n`);
+  storeWhole(files.parents, `${JSON.stringify({ ...parents, [kind]: link })}\n`);
   for (const name of ['report', 'violation'] as const) {
     const page = fileTextOrNull(files[name].html);
-    if (page !== null) replaceFile(files[name].html, withWayBack(page, files.directory, name));
+    if (page !== null) storeWhole(files[name].html, withWayBack(page, files.directory, name));
   }
 }
 

@@ -1,10 +1,18 @@
-import { rmSync, writeFileSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { relative } from 'node:path';
 import { type ExplanationForms, explanationForms, type Op } from '#checker';
-import { type Answer, type Content, readJson, replaceFile } from '#foundation';
+import { type Answer, type Content, readJson } from '#foundation';
 import { type JudgedRun, type Judgement, nemesisEvent, nemesisLines } from '#harness/judge';
 import { storedPlan } from '#harness/plan';
-import { nodeFiles, type RunFiles, readCosts, readObservations, runFiles } from '#harness/stored';
+import {
+  nodeFiles,
+  type RunFiles,
+  readCosts,
+  readObservations,
+  runFiles,
+  storeText,
+  storeWhole,
+} from '#harness/stored';
 import type { SystemDrawing } from '#interfaces';
 import type { BuildsCompared } from './builds-compared.ts';
 import { type Cause, causeOf } from './cause/cause.ts';
@@ -96,14 +104,14 @@ export async function writeReport(
       builds: (readJson(files.builds) ?? null) as BuildsCompared | null,
       drawing: drawingOf(run, judgement, ops),
     });
-    replaceFile(files.report.html, withWayBack(page, directory, 'report'));
-    writeFileSync(files.report.svg, overviewSvg(shown.data).text);
+    storeWhole(files.report.html, withWayBack(page, directory, 'report'));
+    storeText(files.report.svg, overviewSvg(shown.data).text);
     const scene = explained?.scene?.shown ?? cause.scene;
-    if (scene !== undefined) writeFileSync(files.scene.svg, sceneSvg(scene).text);
+    if (scene !== undefined) storeText(files.scene.svg, sceneSvg(scene).text);
   }
   const parts = { directory, reproduce, cause, explained, page: files.report.html, violation };
   writeResults(files, results);
-  replaceFile(files.summary, summaryText(judgement, parts));
+  storeWhole(files.summary, summaryText(judgement, parts));
   return {
     results,
     cause,
@@ -153,9 +161,9 @@ function writeViolation({ violation, directory }: RunFiles, forms: ExplanationFo
     for (const file of Object.values(violation)) rmSync(file, { force: true });
     return null;
   }
-  replaceFile(violation.html, withWayBack(forms.html, directory, 'violation'));
+  storeWhole(violation.html, withWayBack(forms.html, directory, 'violation'));
   if (forms.svg === null) rmSync(violation.svg, { force: true });
-  else writeFileSync(violation.svg, forms.svg);
-  writeFileSync(violation.minimal, forms.minimal.join(''));
+  else storeText(violation.svg, forms.svg);
+  storeText(violation.minimal, forms.minimal.join(''));
   return violation.html;
 }

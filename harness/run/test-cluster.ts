@@ -1,8 +1,8 @@
-import { NodeLost, writeJson } from '#foundation';
+import { NodeLost } from '#foundation';
 import { RefusedCluster, startWatchdog } from '#harness/cluster';
 import { workloadOfRun } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
-import type { RunLoss, RunObservations, StoredRun } from '#harness/stored';
+import { type RunLoss, type RunObservations, type StoredRun, storeJson } from '#harness/stored';
 import type { Cluster, FailedStart } from '#interfaces';
 import { cancelledExits } from './cancelled-exits.ts';
 import { NodeReports } from './clients/node-reports.ts';
@@ -54,20 +54,20 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
       () => lost?.throwIfAborted(),
     );
     const cancelled = await cancelledExits(cluster.unexpectedExits(), execution, cluster.clock);
-    writeJson(run.files.observations, { ...observations, ...cancelled });
+    storeJson(run.files.observations, { ...observations, ...cancelled });
     hasObservations = true;
   } catch (error) {
     if (error instanceof RefusedCluster) {
       const cancelled = await cancelledExits(error.seen.unexpectedExits, execution);
-      writeJson(run.files.observations, { ...observationsUntil(error, run, reports), ...cancelled });
+      storeJson(run.files.observations, { ...observationsUntil(error, run, reports), ...cancelled });
     }
     if (error instanceof NodeLost)
-      return writeJson(run.files.loss, { version: 1, sentence: error.message } satisfies RunLoss);
+      return storeJson(run.files.loss, { version: 1, sentence: error.message } satisfies RunLoss);
     if (signal.aborted || !(await runner.explains(error))) throw error;
     if (hasObservations || error instanceof RefusedCluster) return;
     // The judge still has to see the crashes so far.
     const seen = { unexpectedExits: started?.unexpectedExits() ?? [], assertions: undefined };
-    writeJson(run.files.observations, observationsUntil({ seen, message: '' }, run, reports));
+    storeJson(run.files.observations, observationsUntil({ seen, message: '' }, run, reports));
   }
 }
 

@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import {
   type AnswerPart,
@@ -14,7 +14,7 @@ import type { TestedSystem } from '#harness/plan';
 import { type Explained, explainedList, explanationParts, sceneSvg } from '#harness/report';
 import { runAndReport, type TestRunner } from '#harness/run';
 import { explainScene, sideFailureLines, storedFailure, writeSceneTest } from '#harness/search';
-import { readPlan, runFiles } from '#harness/stored';
+import { readPlan, runFiles, storeText } from '#harness/stored';
 import type { Trial } from './certificate.ts';
 
 /** The scene behind `DO NOT`. `diagram`, `testFile`: files beside the page. There is no test file if the scene did not fail again. */
@@ -59,7 +59,7 @@ export async function convictingScene(
     if (failure?.explained.scene === undefined) return null;
     for (const line of sideFailureLines(failure.others)) say(visibleText(line));
     const diagram = join(request.directory, 'scene.svg');
-    writeFileSync(diagram, sceneSvg(failure.explained.scene.shown).text);
+    storeText(diagram, sceneSvg(failure.explained.scene.shown).text);
     const testFile = writeSceneTest(failure.explained, system, join(request.directory, 'scene.yaml'));
     return { explanation: failure.explained, diagram, testFile };
   } catch (error) {

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import type { ClaimFacts } from '#definitions';
-import { OperatingError, SystemClock, writeJson } from '#foundation';
+import { OperatingError, SystemClock } from '#foundation';
 import { nodeFailures, workloadOfRun } from '#harness/judge';
 import type { PlannedTest, RunPlan } from '#harness/plan';
 import { FileRecorder, SteadyLoad } from '#harness/run';
-import type { StoredRun } from '#harness/stored';
+import { type StoredRun, storeJson } from '#harness/stored';
 import type { BuiltImages, Cluster, Environment, System } from '#interfaces';
 import { type AddFault, FaultActions } from '#nemesis';
 import { parseQuorumSystem } from '#quorums';
@@ -114,7 +114,7 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
   } catch (error) {
     rows = failedRows(error);
   }
-  writeJson(rowsFile(run), rows);
+  storeJson(rowsFile(run), rows);
 }
 
 /** The probe for readiness may be a request too, so it has to wait like the clients. */

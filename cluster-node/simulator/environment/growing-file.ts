@@ -1,6 +1,7 @@
-import { appendFileSync, renameSync, writeFileSync } from 'node:fs';
+import { renameSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { makeFolder } from '#foundation';
+import { storeText } from '#harness/stored';
 
 const waitingCharactersMax = 2 ** 18;
 
@@ -31,8 +32,8 @@ export class GrowingFile {
     if (this.#writtenPath === null) {
       makeFolder(dirname(this.#path));
       this.#writtenPath = `${this.#path}.part`;
-      writeFileSync(this.#writtenPath, this.#waiting);
-    } else appendFileSync(this.#writtenPath, this.#waiting);
+      storeText(this.#writtenPath, this.#waiting);
+    } else storeText(this.#writtenPath, this.#waiting, { flag: 'a' });
     this.#waiting = '';
     return this.#writtenPath;
   }

@@ -1,8 +1,8 @@
-import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Archive, type TraceLine } from '#cluster-node';
 import { trafficFile, trafficHead } from '#cluster-node/system';
 import { makeFolder } from '#foundation';
+import { storeText } from '#harness/stored';
 import type { CollectedNode } from '#interfaces';
 import { GrowingFile } from './growing-file.ts';
 
@@ -35,7 +35,7 @@ export class SimNodeFiles {
   collect(content: Buffer): CollectedNode {
     const { journal } = this.#paths;
     makeFolder(dirname(journal));
-    writeFileSync(journal, content);
+    storeText(journal, content);
     this.traffic.finish();
     this.#trace.finish();
     return { ...this.#paths, log: null };

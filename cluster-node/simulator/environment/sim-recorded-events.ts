@@ -1,6 +1,6 @@
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeFolder, saveMemory } from '#foundation';
+import { storeText } from '#harness/stored';
 import { type SimEvent, type SimMoment } from '../cluster/sim-event.ts';
 import { eventsBytes, eventsFile } from '../commands/diagram/events-file.ts';
 import { isQuietMessage, type RecordedEvent, RunRecorder } from '../diagram/index.ts';
@@ -33,7 +33,7 @@ export class SimRecordedEvents {
   write(directory: string): void {
     makeFolder(directory);
     const events = [...this.#batches, this.#recorder.events].flat();
-    writeFileSync(join(directory, eventsFile), eventsBytes({ events, isWhole: this.#isWhole }));
+    storeText(join(directory, eventsFile), eventsBytes({ events, isWhole: this.#isWhole }));
   }
 }
 

@@ -1,5 +1,5 @@
-import { writeFileSync } from 'node:fs';
 import { identifyProcess, isAlive, orElse, type ProcessIdentity } from '#foundation';
+import { storeText } from '#harness/stored';
 import type { Clock } from '#interfaces';
 import { type CostReading, CostTable, isLevel } from '#simulator';
 import type { ClusterResources, NodeDriver } from '../drivers.ts';
@@ -33,7 +33,7 @@ export class CostSampler implements Disposable {
 
   /** No verdict needs the file, so a full disk does not end the run here. */
   save(path: string): void {
-    orElse(() => writeFileSync(path, JSON.stringify(this.#table.costs)), undefined);
+    orElse(() => storeText(path, JSON.stringify(this.#table.costs)), undefined);
   }
 
   [Symbol.dispose](): void {

@@ -1,8 +1,8 @@
-import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { UsageError } from '#foundation';
-import type { NodeFiles } from '#harness/stored';
+import { type NodeFiles, storeStream } from '#harness/stored';
 import type { ClockMode, NodeAddress, NodeFile, StartOccasion } from '#interfaces';
 import type { NodeDriver, Started, StopRule } from '../drivers.ts';
 import type { ClockAgent } from '../injectors/clock/clock-agent.ts';
@@ -228,7 +228,7 @@ export class ContainerDriver implements NodeDriver {
     const script = this.#parts.setup.progressScript(this.#parts.place);
     if (script === null) return null;
     const answer = join(this.files.directory, answerName);
-    await writeFile(answer, '');
+    await storeStream(answer, '');
     await chmod(answer, 0o666); // for any user of the container
     await this.#run(`{ ${script}\n} | { ${lastNumber}; } >${directoryInside}/${answerName}`);
     const timer = setTimeout(() => void this.signal('SIGKILL'), timeoutMs);

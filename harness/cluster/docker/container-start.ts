@@ -1,9 +1,9 @@
-import { chmod, writeFile } from 'node:fs/promises';
+import { chmod } from 'node:fs/promises';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { pack } from 'tar-stream';
 import { hiddenSecrets, type Secrets } from '#foundation';
-import { NodeFiles } from '#harness/stored';
+import { NodeFiles, storeStream } from '#harness/stored';
 import type { ClusterNode, ContainerSetup, NodeStart, StartOccasion } from '#interfaces';
 import type { NewFolder } from './container-data.ts';
 import { installedInImage } from './node-image.ts';
@@ -101,8 +101,8 @@ export async function writeScript(
   container: Docker.Container,
   { secrets, files, script }: Readonly<{ secrets: Secrets; files: NodeFiles; script: string }>,
 ): Promise<void> {
-  await writeFile(join(files.directory, scriptName), hiddenSecrets(`${script}\n`, secrets));
+  await storeStream(join(files.directory, scriptName), hiddenSecrets(`${script}\n`, secrets), { isExact: true });
   if (hasSecrets(secrets)) return copyFiles(container, { [privateScript]: `${script}\n` });
-  await writeFile(files.log, '', { flag: 'a' });
+  await storeStream(files.log, '', { flag: 'a' });
   await chmod(files.log, 0o666);
 }

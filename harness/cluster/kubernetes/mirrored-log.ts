@@ -1,6 +1,6 @@
-import { appendFileSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
 import { BegunLine, type Secrets } from '#foundation';
+import { storeText } from '#harness/stored';
 import { type LogMark } from '#interfaces';
 import { logText } from '../docker/stamped-lines.ts';
 import { longPollMs } from './pod-holder.ts';
@@ -23,7 +23,7 @@ export class MirroredLog {
     this.#read = read;
     this.#secrets = secrets;
     this.#begun = new BegunLine(secrets);
-    appendFileSync(path, '');
+    storeText(path, '', { flag: 'a' });
   }
 
   /** Copies until a read fails, and then rejects. */
@@ -53,6 +53,9 @@ export class MirroredLog {
 
   #append(text: string): void {
     if (text !== '')
-      appendFileSync(this.#path, logText([{ text, unixMs: Date.now() }], this.#secrets, this.stamps, this.#path));
+      storeText(this.#path, logText([{ text, unixMs: Date.now() }], this.#secrets, this.stamps, this.#path), {
+        flag: 'a',
+        isExact: true,
+      });
   }
 }

@@ -1,8 +1,7 @@
 import { mkdirSync } from 'node:fs';
-import { appendFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hiddenSecrets, UsageError } from '#foundation';
-import type { NodeFiles } from '#harness/stored';
+import { type NodeFiles, storeStream } from '#harness/stored';
 import type { Exit, NodeAddress, NodeFile, StartOccasion, System } from '#interfaces';
 import { sdkLibraryPath } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
@@ -165,7 +164,7 @@ export class PodDriver implements NodeDriver {
     }
     this.#hasStarted = true;
     if (typeof script === 'string') {
-      await writeFile(join(this.files.directory, 'start.sh'), hiddenSecrets(`${script}\n`, this.#parts.secrets));
+      await storeStream(join(this.files.directory, 'start.sh'), hiddenSecrets(`${script}\n`, this.#parts.secrets));
       await this.#holder.write(startScript, `${script}\n`);
     }
     await this.serverClocks?.watch({ file: 'cgroup', text: await this.#holder.ask({ kind: 'cgroup', container }) });
@@ -185,7 +184,7 @@ export class PodDriver implements NodeDriver {
     await this.#log.catchUp({ hasEnded: false });
     for (const name of Object.values(this.#parts.system.records ?? {})) {
       const content = await this.#holder.read(`${directoryInside}/${name}`);
-      if (content.length > 0) await writeFile(join(this.files.directory, name), content);
+      if (content.length > 0) await storeStream(join(this.files.directory, name), content);
     }
   }
 
@@ -239,7 +238,7 @@ export class PodDriver implements NodeDriver {
       const part = await this.#holder.readPart(`${filesInside.assertions}/${sdkFiles.whole}`, this.#assertionBytes);
       if (part.length === 0) return;
       this.#assertionBytes += part.length;
-      await appendFile(join(this.files.assertions, sdkFiles.whole), part);
+      await storeStream(join(this.files.assertions, sdkFiles.whole), part, { flag: 'a', isExact: true });
     }
   }
 }

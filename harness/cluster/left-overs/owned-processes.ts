@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { appendFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { renameSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { identifyProcess, invariant, type ProcessIdentity } from '#foundation';
+import { storeText } from '#harness/stored';
 import { noteOwning } from './owning-runs.ts';
 
 /** Name of a file in a run's directory. It exists as long as the run may have live processes. */
@@ -35,7 +36,7 @@ export class OwnedProcesses implements Disposable {
     this.#path = join(runDirectory, ownedFileName);
     this.#mark = `${runId}/${randomUUID()}`;
     const claim: Claim = { runId, mark: this.#mark, controller };
-    writeFileSync(`${this.#path}.new`, `${JSON.stringify(claim)}\n`);
+    storeText(`${this.#path}.new`, `${JSON.stringify(claim)}\n`, { isExact: true });
     renameSync(`${this.#path}.new`, this.#path);
     noteOwning(runDirectory, true);
   }
@@ -50,7 +51,7 @@ export class OwnedProcesses implements Disposable {
     const identity = identifyProcess(pid);
     if (identity === null) return null;
     const line: OwnedProcess = { name, process: identity };
-    appendFileSync(this.#path, `${JSON.stringify(line)}\n`);
+    storeText(this.#path, `${JSON.stringify(line)}\n`, { flag: 'a', isExact: true });
     return identity;
   }
 

@@ -1,7 +1,8 @@
 /** A large store has an empty file for each run that may have processes, so that a command need not look into every run. */
-import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { orElse } from '#foundation';
+import { storeText } from '#harness/stored';
 
 const folderName = '.owning';
 /** This file says that the runs from before the folder existed are noted too. */
@@ -19,8 +20,8 @@ export function owningRuns(store: string, fileName: string): readonly string[] {
   const noteAll = (): void => {
     mkdirSync(folder, { recursive: true });
     // From now on, new runs note themselves.
-    for (const directory of runsIn(store).filter(owns)) writeFileSync(notePath(directory), '');
-    writeFileSync(join(folder, completeName), '');
+    for (const directory of runsIn(store).filter(owns)) storeText(notePath(directory), '');
+    storeText(join(folder, completeName), '');
   };
   if (runs.length > largeStoreRuns) orElse(noteAll, undefined);
   return runs.filter(owns);
@@ -28,7 +29,7 @@ export function owningRuns(store: string, fileName: string): readonly string[] {
 
 /** Notes whether a run may have processes. It does nothing in a small store. */
 export function noteOwning(directory: string, isOwning: boolean): void {
-  orElse(() => (isOwning ? writeFileSync(notePath(directory), '') : rmSync(notePath(directory))), undefined);
+  orElse(() => (isOwning ? storeText(notePath(directory), '') : rmSync(notePath(directory))), undefined);
 }
 
 /** All folders `<store>/<preset>/<run>`. */

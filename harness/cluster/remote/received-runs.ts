@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
-import { createWriteStream, existsSync, lstatSync, renameSync, rmSync, symlinkSync, utimesSync } from 'node:fs';
+import { existsSync, lstatSync, renameSync, rmSync, symlinkSync, utimesSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { type Extract, extract } from 'tar-stream';
 import { makeFolder, orElse } from '#foundation';
-import { makeStore, pointLatest, runFiles, triesFolder } from '#harness/stored';
+import { makeStore, pointLatest, runFiles, storeStream, triesFolder } from '#harness/stored';
 import { ownedFileName } from '../left-overs/owned-processes.ts';
 import { refused } from './refused.ts';
 
@@ -128,7 +128,11 @@ async function writeFile(path: string, part: Entry): Promise<void> {
   const { mode, mtime } = part.header;
   const partial = join(dirname(path), `.${randomUUID()}`);
   try {
-    await pipeline(part, createWriteStream(partial, { flags: 'wx', mode: (mode & 0o755) | 0o600 }));
+    await storeStream(partial, part as AsyncIterable<Buffer>, {
+      flag: 'wx',
+      mode: (mode & 0o755) | 0o600,
+      isExact: true,
+    });
     utimesSync(partial, mtime, mtime);
     renameSync(partial, path);
   } finally {

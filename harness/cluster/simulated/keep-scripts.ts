@@ -1,7 +1,7 @@
-import { copyFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { isPrivate, isScript, makeFolder, orElse } from '#foundation';
-import { copyDefinition, type DefinitionPaths, type RunFiles, type SimulationRecord } from '#harness/stored';
+import { copyDefinition, type DefinitionPaths, type RunFiles, type SimulationRecord, storeCopy } from '#harness/stored';
 import type { System } from '#interfaces';
 import { outsidePath, places } from '#simulator';
 
@@ -45,6 +45,6 @@ export function keepScripts(files: RunFiles, { project, definition }: Definition
     const copy = join(files.project, relative(project, path));
     makeFolder(dirname(copy));
     if (path === paths[0]) copyDefinition(path, copy, secrets);
-    else copyFileSync(path, copy);
+    else storeCopy(path, copy);
   }
 }

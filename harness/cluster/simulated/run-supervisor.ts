@@ -1,7 +1,7 @@
-import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { invariant, OperatingError, WorkerLost } from '#foundation';
 import type { CoverageOption } from '#harness/plan';
+import { storeStream } from '#harness/stored';
 import { type SimulationEnd, type SimulationRequest, type SitesQuestion, sitesFile, storeFullStatus } from '#simulator';
 import { SupervisorProcess } from './supervisor-process.ts';
 
@@ -52,9 +52,10 @@ async function endOfRun(
     if (message.kind === 'message') onMessage(message.message);
     else if (message.kind === 'sites') {
       invariant(onSites !== undefined, 'only holds ask for sites');
-      await writeFile(
+      await storeStream(
         join(request.directory, sitesFile),
         await onSites({ ...message, path: outside(message.path) }, abandon),
+        { isExact: true },
       );
       supervisor.send('{}');
     } else if (message.kind === 'program') {
@@ -62,7 +63,7 @@ async function endOfRun(
       const { path, classPath } = message;
       const program = { ...message, path: outside(path), ...(classPath && { classPath: classPath.map(outside) }) };
       const { addresses, ...answer } = await onProgram(program, abandon);
-      await writeFile(join(request.directory, request.coverage.file), addresses);
+      await storeStream(join(request.directory, request.coverage.file), addresses, { isExact: true });
       supervisor.send(JSON.stringify(answer));
     }
   }

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
@@ -9,7 +9,6 @@ import {
   readJson,
   UsageError,
   WorkerLost,
-  writeJson,
 } from '#foundation';
 import { programSites } from '#harness/coverage';
 import { type PlannedTest, traitsOf, usualStartDate } from '#harness/plan';
@@ -24,6 +23,8 @@ import {
   type StoredRun,
   simulatedPlace,
   simulationRecord,
+  storeJson,
+  storeText,
 } from '#harness/stored';
 import type { System, VersionSource } from '#interfaces';
 import { hitsReads, isStack, type NemesisEvent, namedFunctions, plannedNeeds } from '#nemesis';
@@ -120,7 +121,7 @@ export async function superviseRun(
     for (const path of [...made.map((name) => join(directory, name)), nodes])
       rmSync(path, { recursive: true, force: true });
     mkdirSync(nodes);
-    writeFileSync(history, '');
+    storeText(history, '');
   }
 }
 
@@ -279,15 +280,19 @@ async function simulate(
   if (early === null && versions.upgrade !== null && !hasNewFile(versions.upgrade, record.files))
     throw new UsageError(`--set upgrade: ${system.name} ran the same programs as before. Name another version.`);
   const ignoredSettings = ignored.filter(({ node, need }) => need === undefined || end.needs[node]?.includes(need));
-  writeJson(files.simulation, {
-    ...record,
-    ...(ignoredSettings.length > 0 && { ignoredSettings }),
-    clockStepNs,
-    ...(isInner && { hasInnerController: true }),
-  });
-  if (end.holdLog !== undefined) writeFileSync(files.holds, JSON.stringify(end.holdLog));
-  if (end.costs !== undefined) writeFileSync(files.costs, JSON.stringify(end.costs));
-  if (end.places !== undefined) writeFileSync(files.places, JSON.stringify(end.places));
+  storeJson(
+    files.simulation,
+    {
+      ...record,
+      ...(ignoredSettings.length > 0 && { ignoredSettings }),
+      clockStepNs,
+      ...(isInner && { hasInnerController: true }),
+    },
+    { isExact: true },
+  );
+  if (end.holdLog !== undefined) storeText(files.holds, JSON.stringify(end.holdLog), { isExact: true });
+  if (end.costs !== undefined) storeText(files.costs, JSON.stringify(end.costs));
+  if (end.places !== undefined) storeText(files.places, JSON.stringify(end.places), { isExact: true });
   if (place !== null && profile.isBundled !== true && profile.keepsScripts !== false)
     keepScripts(files, place, { system, seen: end.files, record });
   if (refusal !== null) throw refusal;
@@ -405,7 +410,7 @@ async function simulatedHosts(
   const { services } = prepared;
   const ids = Object.fromEntries(services.map(({ name, image }) => [name, image.id]));
   const upgrades = services.flatMap(({ name, upgrade }) => (upgrade ? [[upgradeName(name), upgrade.id]] : []));
-  writeJson(files.images, { ...ids, ...Object.fromEntries(upgrades) });
+  storeJson(files.images, { ...ids, ...Object.fromEntries(upgrades) }, { isExact: true });
   return {
     nodes: services.map(({ name }) => name),
     networks: Object.fromEntries(

@@ -1,6 +1,7 @@
-import { copyFileSync, mkdirSync, statSync } from 'node:fs';
+import { mkdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { orElse } from '#foundation';
+import { storeCopy } from '#harness/stored';
 import type { System } from '#interfaces';
 import { outsidePath, type SimulationEnd, type SimulationRequest } from '#simulator';
 import { onceTimeoutMs } from '../once/finish-once.ts';
@@ -106,7 +107,7 @@ async function simulateStep(request: SimulationRequest, watch: SupervisorWatch, 
   const { directory, folders } = request;
   const planCopy = join(directory, basename(planFile));
   mkdirSync(join(directory, 'nodes'));
-  copyFileSync(planFile, planCopy);
+  storeCopy(planFile, planCopy);
   const failures: unknown[] = [];
   const abandon = AbortSignal.any([watch.stop, watch.abandon]);
   const end = await runSupervisor(request, {

@@ -1,8 +1,9 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { relative } from 'node:path';
-import { appendEssential, orElse } from '#foundation';
+import { orElse } from '#foundation';
 import type { Finding } from '#harness/judge';
 import { sendResult } from '#harness/run';
+import { storeEssential } from '#harness/stored';
 import type { SystemVersion } from '#interfaces';
 import type { CommandOutcome } from './run-command.ts';
 
@@ -34,7 +35,7 @@ export function recordFindings(findings: readonly Finding[]): void {
       systems: [...systems.values()],
       tookMs: Math.round(process.uptime() * 1000),
     };
-    return appendEssential(path, journalLine(path, record));
+    return storeEssential(path, journalLine(path, record), { flag: 'a' });
   };
   // A command in a container does not see the journal, so its night has to store them.
   const isStored = place !== undefined && append(JSON.parse(place) as JournalPlace);

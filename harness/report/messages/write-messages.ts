@@ -1,8 +1,7 @@
-import { createWriteStream, existsSync } from 'node:fs';
-import { pipeline } from 'node:stream/promises';
+import { existsSync } from 'node:fs';
 import { type Op, pairOps } from '#checker';
 import { counted } from '#foundation';
-import type { RunFiles } from '#harness/stored';
+import { type RunFiles, storeStream } from '#harness/stored';
 import type { PageLogs } from '../page/page-logs.ts';
 import type { Span } from './capture-part.ts';
 import { messagesOf } from './messages.ts';
@@ -42,9 +41,9 @@ export async function writeMessages(
   );
   const focusMs = aroundMs ?? timeline.findLast(({ isBlamed }) => isBlamed)?.atMs ?? logs?.openAtMs ?? 0;
   const rows = withFields(timeline, focusMs);
-  await pipeline(pcapngBlocks(capture), createWriteStream(files.packets));
+  await storeStream(files.packets, pcapngBlocks(capture));
   const notes = capture.span === undefined ? [] : [partNote(capture.span)];
-  await pipeline(timelineLines(rows, notes), createWriteStream(files.text));
+  await storeStream(files.text, timelineLines(rows, notes));
   const lanes = capture.hosts.slice(0, -1).map(({ name }) => name);
   const page = pageMessages(rows, lanes, focusMs);
   return notes.length === 0

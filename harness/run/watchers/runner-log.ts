@@ -1,6 +1,6 @@
-import { errorLine, hiddenSecrets, OperatingError, SystemClock, writeJson } from '#foundation';
+import { errorLine, hiddenSecrets, OperatingError, SystemClock } from '#foundation';
 import { traitsOf } from '#harness/plan';
-import type { RunFiles, RunnerRecord } from '#harness/stored';
+import { type RunFiles, type RunnerRecord, storeJson } from '#harness/stored';
 import type { Clock, FailedStart, RunnerTrouble, RunnerWatch } from '#interfaces';
 import type { RunExecution } from '../run-execution.ts';
 import { watchStandstills } from './standstills.ts';
@@ -85,7 +85,7 @@ export class RunnerLog implements RunnerWatch, Disposable {
     if (this.#troubles.length === 0 && this.#outcome.hasNodeEnded !== true) return;
     const zeroMs = this.#zeroMs ?? this.#nowMs;
     const troubles = this.#troubles.map((one) => ({ ...one, atMs: Math.round(one.atMs - zeroMs) }));
-    writeJson(this.#files.runner, { version: 1, troubles, ...this.#outcome } satisfies RunnerRecord);
+    storeJson(this.#files.runner, { version: 1, troubles, ...this.#outcome } satisfies RunnerRecord);
   }
 
   get #nowMs(): number {

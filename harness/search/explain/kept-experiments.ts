@@ -3,9 +3,9 @@ import { hash } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
 import * as z from 'zod/mini';
-import { orElse, readJson, writeJson } from '#foundation';
+import { orElse, readJson } from '#foundation';
 import { hasResults, removeRun } from '#harness/report';
-import { type RunFiles, readSimulationRecord, runFiles, triesFolder } from '#harness/stored';
+import { type RunFiles, readSimulationRecord, runFiles, storeJson, triesFolder } from '#harness/stored';
 import { simulationCost } from '../lab/run-cost.ts';
 import { captureIn, rawCapture } from '../replay/replay-messages.ts';
 import { type Asked, keyOf } from './experimenter.ts';
@@ -83,7 +83,7 @@ export class KeptExperiments {
     const { directory, experiments } = this.#files;
     const runs = Object.fromEntries(Array.from(this.#runs, ([key, run]) => [key, relative(directory, run.directory)]));
     return orElse(() => {
-      writeJson(experiments, { version: 1, runs });
+      storeJson(experiments, { version: 1, runs }, { isExact: true });
       return true;
     }, false);
   }

@@ -1,6 +1,6 @@
 import { renameSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { errorLine, writeJson } from '#foundation';
+import { errorLine } from '#foundation';
 import {
   type Capture,
   type Explained,
@@ -11,7 +11,7 @@ import {
   twinsOf,
   writeIndex,
 } from '#harness/report';
-import { type RunFiles, runFiles } from '#harness/stored';
+import { type RunFiles, runFiles, storeJson } from '#harness/stored';
 import { writeFoundPlan } from '../lab/found-plan.ts';
 import type { LaboratoryContext } from '../lab/laboratory.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
@@ -86,7 +86,7 @@ async function writeTwins(
   const [own = [], all = []] = both.map(({ rows }) => withinSpans(rows, spans));
   const other = trigger?.window === 0 ? withoutSharedHold(all, own, trigger.atMs) : all;
   const signMs = readResults(failing).symptoms?.find((one) => one.kind === kind)?.atMs ?? own.at(-1)?.atMs ?? 0;
-  writeJson(failing.twins, twinsOf({ failing: own, passing: other }, { difference, signMs, nodes }));
+  storeJson(failing.twins, twinsOf({ failing: own, passing: other }, { difference, signMs, nodes }));
 }
 
 /** Of large captures only parts are read. A row that lies outside the part of one twin would look like a difference. Pure. */

@@ -1,9 +1,9 @@
 /** A run that cannot be repeated here points to a simulated one with its failure, so that the search is made only once. */
 import { existsSync, rmSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { isObject, orElse, readJson, writeJson } from '#foundation';
+import { isObject, orElse, readJson } from '#foundation';
 import { readResults } from '#harness/report';
-import { type RunFiles, readPlan, runFiles } from '#harness/stored';
+import { type RunFiles, readPlan, runFiles, storeJson } from '#harness/stored';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
 
 /** The content of `exact.json`. `tie`: what the failures have in common. `onRealNodes`: how the explained steps ended there. Both are sentences. */
@@ -48,5 +48,5 @@ export function readExactLink(files: RunFiles): ExactLink | null {
 export function writeExactLink(files: RunFiles, link: ExactLink | null): void {
   if (link === null) return orElse(() => rmSync(files.exact, { force: true }), undefined);
   const stored = { version: 1, ...link, directory: relative(files.directory, link.directory) };
-  orElse(() => writeJson(files.exact, stored), undefined);
+  orElse(() => storeJson(files.exact, stored, { isExact: true }), undefined);
 }

@@ -2,8 +2,8 @@
 import { hash } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
 import * as z from 'zod/mini';
-import { counted, fileTextOrNull, orElse, readJson, writeJson } from '#foundation';
-import { type RunFiles, readSimulationRecord } from '#harness/stored';
+import { counted, fileTextOrNull, orElse, readJson } from '#foundation';
+import { type RunFiles, readSimulationRecord, storeJson } from '#harness/stored';
 import { avoidedSchema } from '../explain/avoidance.ts';
 import { hasUnfinishedExplanation } from '../explain/kept-experiments.ts';
 import type { OtherBugs } from './other-bugs.ts';
@@ -53,13 +53,13 @@ export class SearchProgress {
         continue;
       }
       const progress = { version: 1, build, plans: this.count, avoided: this.#otherBugs.avoided };
-      orElse(() => writeJson(this.#path, progress), undefined);
+      orElse(() => storeJson(this.#path, progress, { isExact: true }), undefined);
     }
   }
 
   /** Call it before a found run is explained. The note stays until `end`, even if another command finishes that explanation. */
   hold(): void {
-    if (!existsSync(this.#path)) orElse(() => writeJson(this.#path, { version: 1 }), undefined);
+    if (!existsSync(this.#path)) orElse(() => storeJson(this.#path, { version: 1 }, { isExact: true }), undefined);
   }
 
   /** Call it with the run that was found. Only its finished explanation tells whether it has the trigger of the stored one. */

@@ -1,7 +1,8 @@
-import { renameSync, writeFileSync } from 'node:fs';
+import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod/mini';
 import { fileTextOrNull, jsonOrNull, makeFolder, orElse } from '#foundation';
+import { storeText } from '#harness/stored';
 import { upgradeTriggers } from '#upgrade';
 import { type Avoided, avoidedSchema } from '../explain/avoidance.ts';
 
@@ -36,9 +37,10 @@ export function keepKnownTrigger(folder: string, system: string, trigger: KnownT
   const path = knownTriggersPath(folder, system);
   orElse(() => {
     makeFolder(folder);
-    writeFileSync(
+    storeText(
       `${path}.${process.pid}`,
       JSON.stringify({ version: 2, findings: [...others, trigger].slice(-keptMax) }),
+      { isExact: true },
     );
     renameSync(`${path}.${process.pid}`, path);
   }, undefined);

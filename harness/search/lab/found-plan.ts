@@ -1,8 +1,7 @@
 /** A twin, a short run and a shrunk run are milder than the run that was found. They keep its plan, because a fix has to survive that too. */
 import { existsSync } from 'node:fs';
-import { writeJson } from '#foundation';
 import { type RunPlan, storedPlan } from '#harness/plan';
-import type { RunFiles } from '#harness/stored';
+import { type RunFiles, storeJson } from '#harness/stored';
 import type { RepeatableRun } from './repeatable-run.ts';
 import { readPlanFor } from './short-plan.ts';
 
@@ -16,5 +15,9 @@ export function readFoundPlan({ files, plan }: StoredRun): RunPlan | null {
 /** `source`: the run from which that of `files` was made. */
 export function writeFoundPlan(files: RunFiles, source: StoredRun): void {
   if (files.directory !== source.files.directory)
-    writeJson(files.foundPlan, { ...storedPlan(readFoundPlan(source) ?? source.plan), system: undefined });
+    storeJson(
+      files.foundPlan,
+      { ...storedPlan(readFoundPlan(source) ?? source.plan), system: undefined },
+      { isExact: true },
+    );
 }

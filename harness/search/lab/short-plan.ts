@@ -2,17 +2,16 @@
 
 import { existsSync, rmSync } from 'node:fs';
 import { relative } from 'node:path';
-import { writeJson } from '#foundation';
 import { type RunPlan, storedPlan } from '#harness/plan';
 import { type Explained, readExplained, withDirectories } from '#harness/report';
-import { type RunFiles, readPlan, runFiles } from '#harness/stored';
+import { type RunFiles, readPlan, runFiles, storeJson } from '#harness/stored';
 
 /** The run also gets the plan of the short run, because it may be copied to another machine without that one. */
 export function writeExplained({ directory, explanation, shortPlan }: RunFiles, explained: Explained): void {
   const short = shortRunOf(explained);
   if (short === null) rmSync(shortPlan, { force: true });
-  else writeJson(shortPlan, { ...storedPlan(readPlan(short)), system: undefined });
-  writeJson(
+  else storeJson(shortPlan, { ...storedPlan(readPlan(short)), system: undefined }, { isExact: true });
+  storeJson(
     explanation,
     withDirectories(explained, (other) => relative(directory, other) || '.'),
   );

@@ -1,9 +1,9 @@
-import { accessSync, constants, copyFileSync, existsSync, rmSync } from 'node:fs';
+import { accessSync, constants, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { orElse } from '#foundation';
 import { type PlannedTest, simulatedWith } from '#harness/plan';
 import { partialResults, removeRun, rewriteReport } from '#harness/report';
-import { type RunFiles, runFiles, triesFolder } from '#harness/stored';
+import { type RunFiles, runFiles, storeCopy, triesFolder } from '#harness/stored';
 import type { SearchContext } from '../lab/plan-search.ts';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
 import { runDifference } from '../lab/run-difference.ts';
@@ -77,7 +77,7 @@ async function addCapture(
   { files, plan, open }: RepeatableRun,
   aroundMs?: number,
 ): Promise<MessageFiles> {
-  copyFileSync(join(from, rawName), files.messages.capture);
+  storeCopy(join(from, rawName), files.messages.capture);
   rmSync(join(from, rawName));
   await rewriteReport({ files, profile: (await open(plan)).profile }, aroundMs);
   return { page: files.report.html, text: files.messages.text, packets: files.messages.packets };

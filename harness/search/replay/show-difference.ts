@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { OperatingError, StoreFull, writeJson } from '#foundation';
+import { OperatingError, StoreFull } from '#foundation';
 import { superviseRun } from '#harness/cluster';
 import { type Change, type ChangeHit, reachedIn } from '#harness/coverage';
 import { buildDifference, directMs, type FirstDifference, isShift } from '#harness/judge';
@@ -19,7 +19,7 @@ import {
   watchedMs,
   writeReport,
 } from '#harness/report';
-import { createRun, triesFolder } from '#harness/stored';
+import { createRun, storeJson, triesFolder } from '#harness/stored';
 import type { RepeatableRun } from '../lab/repeatable-run.ts';
 import { lastChange } from './last-change.ts';
 import { rawCapture, rawName } from './replay-messages.ts';
@@ -62,7 +62,7 @@ export async function showDifference(
     { failing: unfolded(now.rows, first, calledNs), passing: unfolded(old.rows, first, calledNs) },
     { difference: '', signMs: untilMs, nodes: tested.plan.nodes, partedMs: calledNs / 1e6 - logReachMs },
   );
-  writeJson(tested.files.builds, { version: 1, difference, sides } satisfies BuildsCompared);
+  storeJson(tested.files.builds, { version: 1, difference, sides } satisfies BuildsCompared);
   const judged = readResults(tested.files);
   await writeReport({ files: tested.files, profile }, judged, judged.commit);
   return { ...difference, lines: shownDifferenceLines(difference), page: `${tested.files.report.html}#builds` };

@@ -1,10 +1,10 @@
 import { existsSync, realpathSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { commandOn, counted, makeFolder, type ReasonId, timeStamp, UsageError, writeJson } from '#foundation';
+import { commandOn, counted, makeFolder, type ReasonId, timeStamp, UsageError } from '#foundation';
 import type { Told } from '#harness/judge';
 import { holdsText, type RunPlan, traitsOf } from '#harness/plan';
 import { type ClockMargin, type Explained, hasResults, readResults, rewriteReport } from '#harness/report';
-import { type RunFiles, readPlan, readSimulationRecord, runFiles } from '#harness/stored';
+import { type RunFiles, readPlan, readSimulationRecord, runFiles, storeJson } from '#harness/stored';
 import { explainStored } from '../explain/explain-stored.ts';
 import { marginOnRealNodes } from '../explain/margin/margin-on-real-nodes.ts';
 import { storedScene } from '../explain/scenes/explain-scene.ts';
@@ -182,7 +182,7 @@ export async function shrinkPlan(
   for (const kept of [directory, ...aside.all.map((failure) => failure.directory)]) lab.settle(kept, true);
   if (directory === null) return result;
   const files = runFiles(directory);
-  writeJson(files.shrink, result);
+  storeJson(files.shrink, result);
   if (run.isSupervised) writeFoundPlan(files, run);
   // Its trigger is a step of the original, but what is enough holds here too.
   if (explanation !== null && directory !== run.files.directory) writeExplained(files, explanation);

@@ -1,19 +1,10 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
-import {
-  counted,
-  inOrder,
-  type Job,
-  oneScreen,
-  replaceFile,
-  shellQuoted,
-  UsageError,
-  withShortNames,
-} from '#foundation';
+import { counted, inOrder, type Job, oneScreen, shellQuoted, UsageError, withShortNames } from '#foundation';
 import type { Violation } from '#harness/judge';
 import { asksForVirtualTime, type TestedSystem } from '#harness/plan';
 import { readExplained } from '#harness/report';
-import { runFiles } from '#harness/stored';
+import { runFiles, storeWhole } from '#harness/stored';
 import { isDeclared, kindOfWord } from '#nemesis';
 import { explainStored } from '../explain/explain-stored.ts';
 import { otherFailuresParts, shortLine } from '../lab/answer-parts.ts';
@@ -213,12 +204,13 @@ export async function exportTest(run: RepeatableRun, request: ExportTestRequest)
   // The file in a run is copied from there.
   const isInRun = existsSync(runFiles(dirname(path)).plan) && profile.isBundled !== true;
   const movable = isInRun && { system: portablePath(profile.source, dirname(path)) };
-  replaceFile(
+  storeWhole(
     path,
     testFileText(
       { ...best.draft, ...movable, steps, ...(checks.length > 0 && { checks }), failure, failed, reached: reach },
       { sentence, exitWords, explained, plan },
     ),
+    { isExact: true },
   );
   return {
     version: 1,

@@ -8,14 +8,13 @@ import {
   isObject,
   orElse,
   readJson,
-  replaceFile,
   StoreFull,
   storedHash,
   UsageError,
   withoutSecrets,
 } from '#foundation';
 import { type PlannedTest, type RunPlan, simulatorName } from '#harness/plan';
-import { type RunFiles, readPlan, runFiles } from '#harness/stored';
+import { type RunFiles, readPlan, runFiles, storeWhole } from '#harness/stored';
 import { upgradeRealTries } from '#upgrade';
 import { type RepeatableRun, storedFailure } from '../lab/repeatable-run.ts';
 import type { Attempt } from '../lab/search.ts';
@@ -154,6 +153,6 @@ function editFile(path: string, edit: (document: Document) => void): void {
     edit(document);
     if (written() === before) return;
     if (mayReplace(target)) storeTestFile(target, written(), { isFinal: false });
-    else replaceFile(target, written());
+    else storeWhole(target, written(), { isExact: true });
   }, undefined);
 }

@@ -2,9 +2,9 @@
 import { hash } from 'node:crypto';
 import { existsSync, readdirSync, renameSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { errorLine, fileTextOrNull, orElse, replaceFile, UsageError } from '#foundation';
+import { errorLine, fileTextOrNull, orElse, UsageError } from '#foundation';
 import { YamlValue } from '#harness/plan';
-import type { RunFiles } from '#harness/stored';
+import { type RunFiles, storeWhole } from '#harness/stored';
 import { type TestFile, testFileSchema } from './test-file.ts';
 
 const sealWords = '# Ballotproof may replace this file by a better one, unless you edit it.';
@@ -16,7 +16,7 @@ export const testFileName: RegExp = /^test(?:-\d+)?\.yaml$/;
 export function storeTestFile(path: string, text: string, { isFinal }: Readonly<{ isFinal: boolean }>): void {
   if (!givesWay(path, text)) return;
   try {
-    replaceFile(path, isFinal ? text : sealed(text));
+    storeWhole(path, isFinal ? text : sealed(text), { isExact: true });
   } catch (error) {
     throw new UsageError(
       `the regression test cannot be written: ${errorLine(error)}. Copy the run to a folder with room that you can write.`,

@@ -1,8 +1,8 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { environmentNames, type TestedSystem, traitsOf } from '#harness/plan';
 import type { Explained } from '#harness/report';
-import { readPlan, runFiles } from '#harness/stored';
+import { readPlan, runFiles, storeText } from '#harness/stored';
 import { sceneDraft } from './drafts-of-run.ts';
 import { portablePath } from './first-test-file.ts';
 import { testFileText } from './test-file-text.ts';
@@ -31,12 +31,13 @@ export function writeSceneTest(explained: Explained, system: TestedSystem, wante
     : undefined;
   const { isBundled, source } = test.profile;
   const ofSystem = isBundled !== true && { system: portablePath(source, dirname(path)) };
-  writeFileSync(
+  storeText(
     path,
     testFileText(
       { ...draft, ...ofSystem, environment: undefined, failure: kind === undefined ? undefined : [kind], failed },
       { ...scene.shown, explained, plan },
     ),
+    { isExact: true },
   );
   return path;
 }

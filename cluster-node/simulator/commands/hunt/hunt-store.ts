@@ -1,7 +1,6 @@
-import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { orElse, shownPath, writeJson } from '#foundation';
-import { AnswerFolder, type AnswerPlace, newDirectory } from '#harness/stored';
+import { orElse, shownPath } from '#foundation';
+import { AnswerFolder, type AnswerPlace, newDirectory, storeJson, storeText } from '#harness/stored';
 import { type HuntReport } from '../../hunt/hunt-report.ts';
 import { type SimOutcome, type SimScenario, scenarioText } from '../../scenario/index.ts';
 
@@ -51,8 +50,8 @@ export class HuntStore implements Disposable {
     orElse(() => {
       this.#folder ??= AnswerFolder.create(this.#place, this.#name);
       const directory = newDirectory(this.#folder.directory, `seed-${seed}`);
-      writeFileSync(join(directory, keptFiles.scenario), scenarioText(scenario));
-      writeJson(join(directory, keptFiles.outcome), outcome);
+      storeText(join(directory, keptFiles.scenario), scenarioText(scenario));
+      storeJson(join(directory, keptFiles.outcome), outcome);
       this.#kept.set(seed, directory);
     }, undefined);
     return true;

@@ -1,7 +1,6 @@
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { OperatingError, SystemClock, shownPath, timeStamp, writeJson } from '#foundation';
-import { newDirectory } from '#harness/stored';
+import { OperatingError, SystemClock, shownPath, timeStamp } from '#foundation';
+import { newDirectory, storeJson, storeText } from '#harness/stored';
 import { type SimScenario, scenarioText } from '../../scenario/index.ts';
 import { seenByClients } from '../../shrink/seen-by-clients.ts';
 import { type Shrunk, shrink } from '../../shrink/shrink.ts';
@@ -69,13 +68,13 @@ function write({ scenario, outcome }: Shrunk, { out, store }: ShrinkRun): string
   const text = scenarioText(scenario);
   try {
     if (out !== undefined) {
-      writeFileSync(out, text);
+      storeText(out, text);
       return out;
     }
     const directory = newDirectory(join(store, 'shrunk'), timeStamp(new Date()));
     const file = join(directory, keptFiles.scenario);
-    writeFileSync(file, text);
-    writeJson(join(directory, keptFiles.outcome), outcome);
+    storeText(file, text);
+    storeJson(join(directory, keptFiles.outcome), outcome);
     return shownPath(file);
   } catch (error) {
     const where = out ?? store;

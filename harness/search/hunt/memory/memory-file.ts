@@ -1,7 +1,8 @@
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
+import { renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileTextOrNull, jsonOrNull, makeFolder, orElse } from '#foundation';
 import { mergedCoverage } from '#harness/coverage';
+import { storeText } from '#harness/stored';
 import type { RunStatistics } from '../runs/run-statistics.ts';
 import { HuntMemory } from './hunt-memory.ts';
 
@@ -57,7 +58,7 @@ export class MemoryFile implements Disposable {
     this.#savedMs = performance.now();
     try {
       makeFolder(dirname(this.path));
-      writeFileSync(draft, JSON.stringify({ ...saved, coverage }));
+      storeText(draft, JSON.stringify({ ...saved, coverage }), { isExact: true });
       renameSync(draft, this.path);
       this.#unsaved.length = 0;
     } catch {

@@ -2,7 +2,8 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
-import { claimFolder, fileTextOrNull, jsonOrNull, orElse, ReservedRoom, writeEssential } from '#foundation';
+import { claimFolder, fileTextOrNull, jsonOrNull, orElse, ReservedRoom } from '#foundation';
+import { storeEssential } from '#harness/stored';
 import { upgradeHunt } from '#upgrade';
 import { needsAttention } from '../finding-parts.ts';
 import type { HuntedSystem, Inherited } from '../hunt-report.ts';
@@ -55,7 +56,7 @@ export class HuntFile implements Disposable {
   save(report: HuntedSystem): void {
     if (this.#directory === null) return;
     const text = textOf({ unfinished: { ...this.#unfinished, store: storeOf(this.#directory) }, ...report });
-    writeEssential(join(this.#directory, 'hunt.json'), text);
+    storeEssential(join(this.#directory, 'hunt.json'), text);
     this.#room?.growTo(2 * text.length);
   }
 
@@ -105,8 +106,8 @@ function movedTo(store: string, hunt: StoredHunt): StoredHunt {
 function close(directory: string, hunt: StoredHunt & Partial<WatchedHunt>): void {
   const { coverage: _coverage, memory: _memory, timeline: _timeline, ...essential } = hunt;
   const path = join(directory, 'hunt.json');
-  if (!writeEssential(path, textOf(hunt))) writeEssential(path, textOf(essential));
-  writeEssential(join(directory, 'summary.txt'), huntSummary(hunt));
+  if (!storeEssential(path, textOf(hunt))) storeEssential(path, textOf(essential));
+  storeEssential(join(directory, 'summary.txt'), huntSummary(hunt));
 }
 
 function textOf(hunt: StoredHunt): string {

@@ -1,8 +1,9 @@
 import { rmSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { errorLine, lacksRoom, orElse, replaceFile, writeEssential } from '#foundation';
+import { errorLine, lacksRoom, orElse } from '#foundation';
 import { listInIndex } from '#harness/report';
 import type { TestRunner } from '#harness/run';
+import { storeEssential, storeWhole } from '#harness/stored';
 import type { HuntedSystem } from '../hunt-report.ts';
 import { resultTexts } from '../hunt-text.ts';
 import { huntPage } from './hunt-page.ts';
@@ -114,7 +115,7 @@ export class HuntWatch implements Disposable {
       : { leftMs, suspected: [...this.#suspected.values()], updatedAt: new Date() };
     const text = huntPage(hunt, directory, running);
     // Only the last state of the page may use the reserved room.
-    if (running !== null || !writeEssential(page, text)) replaceFile(page, text);
+    if (running !== null || !storeEssential(page, text)) storeWhole(page, text);
     const pageOf = (run: string): string => `${relative(store, resolve(run))}/report.html`;
     listInIndex(store, directory, {
       kind: 'hunt',
