@@ -52,3 +52,28 @@ test('a simulated service that exits without a word after a blocked lookup is no
   const report = await ofServices('sim', 'none', { environment: { NEEDS: 'pay.shop.invalid' } });
   expect(report).toMatch(/^UNKNOWN: .*tried to reach pay\.shop\.invalid/ms);
 });
+
+test.each([
+  [
+    'needs it',
+    'gethostbyname("pay.shop.invalid") or exit 1 if -e "$ARGV[1]/ran"',
+    /^UNKNOWN: .*tried to reach pay\.shop\.invalid/ms,
+  ],
+  ['has survived that before', 'gethostbyname("pay.shop.invalid"); exit 1 if -e "$ARGV[1]/ran"', /^INVALID: n1 /m],
+])(
+  'a simulated process looks a name up, %s, and exits at its restart',
+  { tags: ['simulator'] },
+  async (_, start, verdict) => {
+    const folder = testFolder('ballotproof-lookups-');
+    const serve = `open(my $mark, ">", "$ARGV[1]/ran");
+    my $server = IO::Socket::INET->new(LocalPort => $ARGV[0], Listen => 9, ReuseAddr => 1);
+    while (my $client = $server->accept) { while (<$client>) { last if /^\\r$/ } print $client "HTTP/1.0 200 OK\\r\\n\\r\\n" }`;
+    writeFileSync(join(folder, 'server.pl'), `use IO::Socket::INET; $SIG{PIPE} = "IGNORE"; ${start};\n${serve}`);
+    const definition = { ...clients, nodes: 1, process: 'exec perl server.pl {port} {data}' };
+    writeFileSync(join(folder, 'shop.yaml'), JSON.stringify(definition));
+    const options =
+      '--system ./shop.yaml --environment sim --nemesis kill --seed 1 --rate 5 --time-limit 4 --nemesis-interval 4';
+    const run = { cwd: folder, reject: false, timeout: 200_000, all: true };
+    expect(String((await execa(process.execPath, [bin, 'run', ...options.split(' ')], run)).all)).toMatch(verdict);
+  },
+);

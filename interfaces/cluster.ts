@@ -53,6 +53,8 @@ export type UnexpectedExit = Readonly<{
   exit?: Exit;
   status: string;
   logTail: string;
+  /** How long this life has lasted. Only an exit with an error status has it. */
+  lifeMs?: number;
   /** What the node was recovering from, such as `a torn write`; absent: it had become ready, or its start was a usual one. */
   startsAfter?: string;
   /** Whether it has not exited, but never became ready after that (default: false). */
@@ -61,8 +63,11 @@ export type UnexpectedExit = Readonly<{
   isOfCancelledJob?: boolean;
 }>;
 
-/** A service has tried to leave its closed network. `target`: a name, or an address that may have a port; null: it is not known. */
-export type BlockedAttempt = Readonly<{ service: string; target: string | null }>;
+/**
+ * A service has tried to leave its closed network. `target`: a name, or an address that may have a port; null: it is not known.
+ * `firstAtMs`: the time of the history at which it first tried, which is negative during the start; absent: it is not known.
+ */
+export type BlockedAttempt = Readonly<{ service: string; target: string | null; firstAtMs?: number }>;
 
 /** How often a node of a role with `restarts` has ended by itself, and how it did so last. `isLooping`: it did not stay up at the end. */
 export type NodeRestarts = Pick<UnexpectedExit, 'node' | 'status' | 'logTail'> &

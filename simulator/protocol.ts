@@ -452,8 +452,8 @@ export interface Control {
   addresses(): readonly string[];
   /** All that the nodes get when they look a name up. */
   addressesOfName(name: string): readonly string[];
-  /** The names that a node has looked up, and that no host has. */
-  unknownNames(node: string): readonly string[];
+  /** The names that a node has looked up, and that no host has, each with the time since its first lookup. */
+  unknownNames(node: string): readonly (readonly [name: string, agoMs: number])[];
   /** The process that `start` made, and the number of that start; null: it has ended. */
   life(node: string): Readonly<{ pid: number; start: number; isPaused: boolean }> | null;
   /** Of a process of the node; null: it has ended. */

@@ -2,14 +2,21 @@
 import { blockedText, hiddenSecrets, isNetworkFailure, type Secrets, UsageError } from '#foundation';
 import type { BlockedAttempt } from '#interfaces';
 
+/** `firstAgoMs`: the time since the first try; absent: it is not known. */
+export type SeenAttempt = Omit<BlockedAttempt, 'firstAtMs'> & Readonly<{ firstAgoMs?: () => number }>;
+
 /** What was seen of one service. `lookups`: names that no container had. `dialled`: `address:port` of connections that got no answer. */
 export type ServiceTraces = Readonly<{
   service: string;
   log: string;
   lookups?: readonly string[];
+  /** The time since the first lookup of some of these names (default: none). */
+  firstAgoMs?: ReadonlyMap<string, () => number>;
   dialled?: readonly string[];
   /** The search domains that its resolver tries before a name without a dot (default: none). */
   firstDomains?: readonly string[];
+  /** Whether it has sent any packet towards another machine (default: false). */
+  hasSentOut?: boolean;
   /** Whether it has ended with an error (default: false). */
   hasFailed?: boolean;
 }>;
@@ -24,6 +31,9 @@ export type Inside = Readonly<{
 
 /** Only the end of a log is searched. */
 export const searchedLines = 200;
+
+/** The target of a datagram, or of a connection that was given up before anybody looked. */
+export const unseenAddress = 'an address outside of it';
 
 const attemptsMax = 20;
 const lineLengthMax = 2000;
@@ -47,12 +57,21 @@ export function blockedAttempts(
   traces: readonly ServiceTraces[],
   inside: Inside,
   secrets: Secrets = {},
-): readonly BlockedAttempt[] {
+): readonly SeenAttempt[] {
   const own = new Set(inside.names.map((name) => name.toLowerCase()));
   const isOutside = (target: string): boolean =>
     !ofNoMachine.test(target) && !inside.hasAddress(hostOf(target), Number(target.split(':')[1]));
   const attempts = traces.flatMap(
-    ({ service, log, lookups = [], dialled = [], firstDomains = [], hasFailed = false }): readonly BlockedAttempt[] => {
+    ({
+      service,
+      log,
+      lookups = [],
+      dialled = [],
+      firstDomains = [],
+      firstAgoMs,
+      hasSentOut = false,
+      hasFailed = false,
+    }): readonly SeenAttempt[] => {
       const lines = log.split('\n').map((line) => line.slice(0, lineLengthMax));
       const failures = lines.filter(isNetworkFailure).map((line) => failureIn(line, own));
       const isOfPeer = (name: string): boolean =>
@@ -68,8 +87,12 @@ export function blockedAttempts(
         ...failures.flatMap((one) => one.addresses).filter(isOutside),
       ];
       const hosts = Map.groupBy([...names, ...addresses], hostOf);
-      const targets = [...hosts.values()].map(([first = '']) => hiddenSecrets(first, secrets));
-      if (targets.length > 0) return targets.map((target) => ({ service, target }));
+      const named = [...hosts.values()].map(([first = '']): SeenAttempt => {
+        const ago = firstAgoMs?.get(first);
+        return { service, target: hiddenSecrets(first, secrets), ...(ago !== undefined && { firstAgoMs: ago }) };
+      });
+      if (hasSentOut && addresses.length === 0) return [...named, { service, target: unseenAddress }];
+      if (named.length > 0) return named;
       // A service that has ended is the likelier host.
       const mayBePeer = traces.some((other) => other.service !== service && other.hasFailed === true);
       const isNameless =

@@ -23,7 +23,7 @@ import type {
 } from '#interfaces';
 import { roleOfNode } from '#nemesis';
 import { AdminPorts } from './admin-ports.ts';
-import { explainRefusal, searchedLines } from './blocked-attempts.ts';
+import { explainRefusal, type SeenAttempt, searchedLines } from './blocked-attempts.ts';
 import { ClusterAssertions } from './cluster-assertions.ts';
 import { CostSampler } from './costs/cost-sampler.ts';
 import { EngineError } from './docker/engine-error.ts';
@@ -90,14 +90,14 @@ export async function startCluster(parts: NodeClusterParts, signal: AbortSignal)
 }
 
 /** If a container is missing, the watch of the engine tells that. @throws EngineError, because an unseen attempt could explain a crash */
-async function attemptsOf(driver: ClusterDriver, nodes: readonly Node[]): Promise<readonly BlockedAttempt[]> {
+async function attemptsOf(driver: ClusterDriver, nodes: readonly Node[]): Promise<readonly SeenAttempt[]> {
   const logOf = async (name: string): Promise<string> => {
     const node = nodes.find((one) => one.node === name);
     if (node === undefined) return '';
     await node.logTail(); // it saves the log
     return logTail(node.driver.files.log, searchedLines).catch(() => ''); // a node that never ran has none
   };
-  const unlessOfEngine = (error: unknown): readonly BlockedAttempt[] => {
+  const unlessOfEngine = (error: unknown): readonly SeenAttempt[] => {
     if (error instanceof EngineError && ![404, 409].includes(error.statusCode ?? 0)) throw error;
     return [];
   };
@@ -279,7 +279,12 @@ class NodeCluster implements Cluster {
   }
 
   async blockedAttempts(): Promise<readonly BlockedAttempt[]> {
-    return this.#blocked ?? attemptsOf(this.#parts.driver, this.#members);
+    if (this.#blocked !== null) return this.#blocked;
+    return (await attemptsOf(this.#parts.driver, this.#members)).map(({ firstAgoMs, ...attempt }) =>
+      firstAgoMs === undefined
+        ? attempt
+        : { ...attempt, firstAtMs: Math.round(this.clock.nowNs() / 1e6 - firstAgoMs()) },
+    );
   }
 
   assertions(): CollectedAssertions {

@@ -1,6 +1,5 @@
 import type { NodeFiles } from '#harness/stored';
 import type {
-  BlockedAttempt,
   Cluster,
   Endpoint,
   Exit,
@@ -13,6 +12,7 @@ import type {
   StartOccasion,
 } from '#interfaces';
 import { type LogMark } from '#interfaces';
+import type { SeenAttempt } from './blocked-attempts.ts';
 import type { NodeClocks } from './injectors/clock/node-clocks.ts';
 import type { ServerClocks } from './injectors/clock/server-clocks.ts';
 import type { FaultyNode } from './injectors/faulty-node.ts';
@@ -164,7 +164,7 @@ export interface ClusterDriver {
   /** `assertions` is for the services that are no nodes. */
   create(signal: AbortSignal, assertions: AssertionFolders, folders: NodeFolders): Promise<ClusterResources>;
   /** Those seen until now, also after `create` has failed. `logOf` gives the end of a node's log. Absent: it closes no network. */
-  blockedAttempts?(logOf: (node: string) => Promise<string>): Promise<readonly BlockedAttempt[]>;
+  blockedAttempts?(logOf: (node: string) => Promise<string>): Promise<readonly SeenAttempt[]>;
   /** Removes everything, also after `create` has failed. @throws OperatingError if something is left for `clean` */
   remove(): Promise<void>;
 }

@@ -50,6 +50,11 @@ export class NodeLives {
     };
   }
 
+  /** The length of the last life, if that has ended with an error status. */
+  get failedLifeMs(): number | undefined {
+    return this.#age === null && !this.#hasLastFinished ? this.#failures.at(-1)?.lifeMs : undefined;
+  }
+
   noteStart(): void {
     this.#age = new SystemClock();
     this.#sinceFirstStart ??= this.#age;

@@ -97,7 +97,8 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
       excuses: () => [...this.#excuses, ...this.upkeep.excuses],
       isClosed: () => this.#isClosed,
       onUnexpectedExit: (end) => {
-        parts.onUnexpectedExit(end);
+        const lifeMs = end.exit !== undefined && 'code' in end.exit ? this.lives.failedLifeMs : undefined;
+        parts.onUnexpectedExit({ ...end, ...(lifeMs !== undefined && { lifeMs: Math.round(lifeMs) }) });
         if (end.exit !== undefined && 'code' in end.exit && end.exit.code === 0)
           this.#background = this.#noteBackground();
       },

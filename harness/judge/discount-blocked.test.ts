@@ -68,3 +68,14 @@ test('a run in which nothing works names the closed network, and a good one stay
   expect([outcome(failing, ofApi, ops), outcome(failing, [], ops)]).toEqual(['closedNetwork', 'noSuccess']);
   expect(outcome({}, ofApi, ops)).toBe('valid');
 });
+
+test.each([
+  ['at its restart, without a word', 50, '', 'invalid'],
+  ['as late as its first life was ended', 2000, '', 'closedNetwork'],
+  ['with an error about that host', 50, 'Error: cannot restore from pay.example.com', 'closedNetwork'],
+])('a node that has survived a lookup for two seconds, and then exits %s', (_, lifeMs, logTail, expected) => {
+  const exit = { node: 'api', exit: { code: 1 }, status: 'ended', logTail, lifeMs, atNs: 9e9 };
+  const attempts = [{ service: 'api', target: 'pay.example.com', firstAtMs: -100 }];
+  const ops = [{ process: 'nemesis', timeNs: 1.9e9 }] as const;
+  expect(outcome({ isExitViolation: true, unexpectedExits: [exit] }, attempts, ops)).toBe(expected);
+});

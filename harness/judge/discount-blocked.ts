@@ -22,15 +22,19 @@ export function discountBlocked(judged: Judged, attempts: readonly BlockedAttemp
   const namesTarget = (text: string): boolean => wordsIn(text).some((word) => hosts.includes(word));
   const mayBeBlocked = (one: NodeExit): boolean => {
     const { message } = one.crash ?? crashOf(one);
+    const tried = attempts.filter(({ service }) => service === one.node);
+    const unsurvived = tried.filter((attempt) => !hasSurvived(attempt, one, ops));
+    const hasNoError = firstErrorLine([message]) < 0;
+    if (hasNoError && tried.length > 0 && unsurvived.length === 0) return false;
     if (namesTarget(message)) return true;
     // A closed network refuses no connection, and lets the nodes reach each other.
     const isPeer = (word: string): boolean => word !== one.node && nodes.includes(word);
     if (/connection refused|ECONNREFUSED/i.test(message) || wordsIn(message).some(isPeer)) return false;
     // After a fault, a host without a name may have been a killed peer.
     const isCalm = !ops.some(({ process, timeNs }) => typeof process !== 'number' && timeNs <= (one.atNs ?? Infinity));
-    if (!attempts.some(({ service, target }) => service === one.node && (target !== null || isCalm))) return false;
+    if (!tried.some(({ target }) => target !== null || isCalm)) return false;
     const hasGivenUp = one.exit !== undefined && 'code' in one.exit && one.exit.code < 128;
-    return isNetworkFailure(message) || (hasGivenUp && firstErrorLine([message]) < 0);
+    return isNetworkFailure(message) || (hasGivenUp && hasNoError);
   };
   const exits = facts.unexpectedExits.filter(mayBeBlocked);
   const areAlarmsBlocked = facts.alarms.every(({ message }) => namesTarget(message));
@@ -62,6 +66,13 @@ export function discountBlocked(judged: Judged, attempts: readonly BlockedAttemp
     },
     found: [...violations, blocked, ...kept.filter((one) => !violations.includes(one))],
   };
+}
+
+/** Whether the first life of the node went on after the attempt for far longer than the whole life that has ended. No fault had hit it yet. */
+function hasSurvived({ firstAtMs }: BlockedAttempt, { lifeMs, atNs }: NodeExit, ops: readonly Op[]): boolean {
+  const faultNs = ops.find(({ process }) => typeof process !== 'number')?.timeNs;
+  if (firstAtMs === undefined || lifeMs === undefined || atNs === undefined || faultNs === undefined) return false;
+  return faultNs < atNs && faultNs / 1e6 - firstAtMs > 1.5 * lifeMs;
 }
 
 function wordsIn(text: string): readonly string[] {

@@ -55,7 +55,7 @@ type Inputs = Readonly<{
 export const onPath = '$PATH/';
 
 /** The version of the simulated network, disks, clocks and threads. Raise it in each release in which a seed gives another run. */
-export const simulationModel = 14;
+export const simulationModel = 15;
 
 export async function simulationRecord(
   {

@@ -61,8 +61,8 @@ export class Host {
   readonly memory: HostMemory;
   readonly disk: Disk | null;
   readonly needs: Set<Need> = new Set();
-  /** The names that it has looked up, and that no host has. */
-  readonly unknownNames: Set<string> = new Set();
+  /** The names that it has looked up, and that no host has, each with the time of its first lookup. */
+  readonly unknownNames: Map<string, number> = new Map();
   readonly crashes: Crashes = new Crashes();
   readonly rules: CallRules = new CallRules(this);
   readonly reads: ReadWatch = new ReadWatch(this);

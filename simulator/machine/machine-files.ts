@@ -16,7 +16,7 @@ export function machineFiles(
   return {
     ...kernelFiles,
     '/etc/hosts': `127.0.0.1 localhost clients\n${hosts.join('')}`,
-    '/etc/nsswitch.conf': 'passwd: files\ngroup: files\nhosts: files\n',
+    '/etc/nsswitch.conf': 'passwd: files\ngroup: files\nhosts: files dns\n',
     '/etc/resolv.conf': '',
     '/etc/passwd': `root:x:0:0::/root:/bin/sh\nballotproof:x:${userId}:${userId}::${places.home}:/bin/sh\n`,
     '/etc/group': `root:x:0:\nballotproof:x:${userId}:\n`,

@@ -32,7 +32,9 @@ export function nameAnswer(host: Host, query: Buffer): Buffer | null {
   const wantsAddress = query.readUInt16BE(at + 1) === TYPE_A;
   if (wantsAddress && addressesOfName(host, name, { ofStopped: true }).length === 0) {
     host.needs.add('unknown-name');
-    if (host.unknownNames.size < unknownNamesMax) host.unknownNames.add(name.toLowerCase());
+    const { unknownNames: known, world } = host;
+    if (known.size < unknownNamesMax && !known.has(name.toLowerCase()))
+      known.set(name.toLowerCase(), world.agenda.nowNs);
   }
   const given = wantsAddress ? addresses : [];
   const records = given.flatMap((address) => [recordStart, Buffer.from(address.split('.').map(Number))]);

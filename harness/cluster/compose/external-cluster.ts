@@ -1,8 +1,8 @@
 import { dirname } from 'node:path';
 import { invariant, UsageError } from '#foundation';
-import type { BlockedAttempt, CutLink, ExternalNodes, LinkObservation } from '#interfaces';
+import type { CutLink, ExternalNodes, LinkObservation } from '#interfaces';
 import { clientsSender } from '#nemesis';
-import { searchedLines } from '../blocked-attempts.ts';
+import { type SeenAttempt, searchedLines } from '../blocked-attempts.ts';
 import { allOrFirstFailure } from '../cluster.ts';
 import { attachedLabel } from '../docker/attached-containers.ts';
 import { startClockContainer } from '../docker/clock-container.ts';
@@ -130,7 +130,7 @@ export class ExternalCluster implements ClusterDriver {
     return { drivers, links, networks: { silence, ...(!isAttached && { move }) }, ...relayed };
   }
 
-  async blockedAttempts(): Promise<readonly BlockedAttempt[]> {
+  async blockedAttempts(): Promise<readonly SeenAttempt[]> {
     const { engine, source, name, system } = this.#parts;
     if ('containers' in source || system.container?.reachesOutside === true) return [];
     const { docker } = engine;

@@ -11,6 +11,7 @@ import { testFolder } from '#foundation/testing';
 import type { Cluster } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { loadDefinition } from '#systems';
+import { unseenAddress } from '../blocked-attempts.ts';
 import { containerOutput } from './container-output.ts';
 import { DockerEnvironment } from './docker-environment.ts';
 import { engineOrThrow } from './engine.ts';
@@ -59,6 +60,14 @@ describe('the network of an image', { tags: ['docker'] }, () => {
     expect(reachedAt).toEqual([]);
   });
 
+  test('notices a datagram for another machine, which no log tells of', async () => {
+    const { address, port, reachedAt } = await database();
+    const serve = `dgram.createSocket("udp4").send("x", ${port}, "${address}"); http.createServer((_, answer) => answer.end()).listen(8080)`;
+    await using cluster = await start({ image: await image(), command: ['node', '-e', serve] });
+    await expect.poll(() => cluster.blockedAttempts?.()).toEqual([{ service: 'n1', target: unseenAddress }]);
+    expect(reachedAt).toEqual([]);
+  });
+
   test('is open if the definition says so', async () => {
     const { address, port, reachedAt } = await database();
     const command = program([address], port, true);
@@ -81,7 +90,7 @@ describe('the networks of a Compose file', { tags: ['docker', 'compose'] }, () =
       expect(reachedAt).toEqual([]);
       const targets = ['db.shop.invalid', `${address}:${port}`];
       expect(await cluster.blockedAttempts?.()).toEqual(
-        expect.arrayContaining(targets.map((target) => ({ service: 'web', target }))),
+        expect.arrayContaining(targets.map((target) => expect.objectContaining({ service: 'web', target }))),
       );
     }
     expect(await objectsOf(runId)).toEqual([]);

@@ -4,11 +4,11 @@
  */
 import type Docker from 'dockerode';
 import type { Secrets } from '#foundation';
-import type { BlockedAttempt } from '#interfaces';
-import { blockedAttempts } from '../blocked-attempts.ts';
+import { blockedAttempts, type SeenAttempt } from '../blocked-attempts.ts';
 import { hostNames } from '../compose/host-names.ts';
 import { containerFile } from './container-file.ts';
 import { ownContainer } from './controller/own-container.ts';
+import { gatewayMark } from './holder/protocol.ts';
 import { clusterLabel } from './labels.ts';
 import { askedNames } from './name-server.ts';
 import { overlaps } from './subnet.ts';
@@ -32,7 +32,7 @@ export function networksOfCluster(docker: Docker, name: string): Promise<readonl
 export async function attemptsInCluster(
   services: readonly ClosedService[],
   { docker, name, secrets }: Readonly<{ docker: Docker; name: string; secrets: Secrets | undefined }>,
-): Promise<readonly BlockedAttempt[]> {
+): Promise<readonly SeenAttempt[]> {
   if (services.length === 0) return [];
   const [asked, networks, controller, seen] = await Promise.all([
     askedNames(docker, name),
@@ -56,9 +56,22 @@ export async function attemptsInCluster(
         ({ IPAddress, IPAMConfig }) => IPAddress || IPAMConfig?.IPv4Address,
       );
       const hasFailed = inspected.State.ExitCode !== 0;
-      const lookups = asked.flatMap(({ sender, name: host }) => (own.includes(sender) ? host : []));
+      const questions = asked.filter(({ sender }) => own.includes(sender));
+      const lookups = questions.map((question) => question.name);
+      const firstAgoMs = new Map(
+        questions.toReversed().map((question) => [question.name, () => Date.now() - question.unixMs]),
+      );
       const firstDomains = lookups.length === 0 ? [] : await firstDomainsOf(docker.getContainer(inspected.Id));
-      return { ...one, hasFailed, lookups, firstDomains };
+      const dialled = one.dialled.filter((target) => target !== gatewayMark);
+      return {
+        ...one,
+        dialled,
+        hasSentOut: one.dialled.includes(gatewayMark),
+        hasFailed,
+        lookups,
+        firstAgoMs,
+        firstDomains,
+      };
     }),
   );
   const hasAddress = (address: string): boolean =>

@@ -1,5 +1,6 @@
 import type Docker from 'dockerode';
-import type { BlockedAttempt, ContainerSetup, RunContext, System } from '#interfaces';
+import type { ContainerSetup, RunContext, System } from '#interfaces';
+import type { SeenAttempt } from '../blocked-attempts.ts';
 import { allOrFirstFailure } from '../cluster.ts';
 import type { AssertionFolders, ClusterDriver, ClusterResources } from '../drivers.ts';
 import { eachImage, imageSources } from '../images/each-image.ts';
@@ -133,7 +134,7 @@ export class DockerCluster implements ClusterDriver {
     return { drivers, links, networks, badLinks, packets, proxies, steering, startsFirstAlone, gate: packets?.gate };
   }
 
-  blockedAttempts(logOf: (node: string) => Promise<string>): Promise<readonly BlockedAttempt[]> {
+  blockedAttempts(logOf: (node: string) => Promise<string>): Promise<readonly SeenAttempt[]> {
     const { engine, name, system } = this.#parts;
     const services = this.#closed.map((holder) => ({
       service: holder.node,

@@ -15,7 +15,7 @@ export type NameServerStart = Readonly<{
   signal: AbortSignal;
 }>;
 
-/** Sends each question back with the flags for "no such name". It prints the sender and the name of the first thousand different ones. */
+/** Sends each question back with the flags for "no such name". It prints the sender, the name and the time of the first thousand different ones. */
 const program = `const socket = require('dgram').createSocket('udp4');
 const seen = new Set();
 socket.on('message', (question, { port, address }) => {
@@ -23,7 +23,7 @@ socket.on('message', (question, { port, address }) => {
   const labels = [];
   for (let at = 12; question[at] > 0; at += question[at] + 1) labels.push(question.toString('latin1', at + 1, at + 1 + question[at]));
   const line = address + ' ' + labels.join('.').replace(/[^\\w.-]/g, '?');
-  if (seen.size < 1000 && seen.size < seen.add(line).size) console.log(line);
+  if (seen.size < 1000 && seen.size < seen.add(line).size) console.log(line, Date.now());
   question.writeUInt16BE(0x8583, 2);
   socket.send(question, port, address, () => {});
 }).bind(53, () => console.log('${readyLine}'))`;
@@ -56,11 +56,15 @@ export async function startNameServer(
   await startHelper(container, signal);
 }
 
-/** The names that the name server of the cluster `name` was asked for, each with the address of its sender. */
+/** The names that the name server of the cluster `name` was asked for, each with the address of its sender and its first time. */
 export async function askedNames(
   docker: Docker,
   name: string,
-): Promise<readonly Readonly<{ sender: string; name: string }>[]> {
+): Promise<readonly Readonly<{ sender: string; name: string; unixMs: number }>[]> {
   const output = await containerOutput(docker.getContainer(`${name}-names`), {});
-  return Array.from(output.matchAll(/^(\S+) (\S+)$/gm), ([, sender = '', asked = '']) => ({ sender, name: asked }));
+  return Array.from(output.matchAll(/^(\S+) (\S+) (\d+)$/gm), ([, sender = '', asked = '', time]) => ({
+    sender,
+    name: asked,
+    unixMs: Number(time),
+  }));
 }

@@ -109,7 +109,11 @@ export class SupervisedEnvironment implements Environment {
     };
     // The end of the supervisor removes everything.
     const remove = async (): Promise<void> => undefined;
-    const driver = { create, remove, blockedAttempts: () => simulatedAttempts(started, system) };
+    const driver = {
+      create,
+      remove,
+      blockedAttempts: () => simulatedAttempts(started, setup === undefined ? [] : system.nodes, system),
+    };
     const { directory: runDirectory, intervalMs, firstStartFaults } = place;
     const cluster = await startCluster(
       { driver, system, runDirectory, readyTimeoutMs, isSimulated: true, intervalMs, firstStartFaults },
