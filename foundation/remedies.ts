@@ -114,6 +114,8 @@ export const remedies = {
     sameFiles: 'Let the baseline start its own build, with its own libraries.',
     undecidedFinding:
       'Raise the time limit, so that the experiments can tell. On real nodes, give the known trigger its own test with `--nemesis`. If you know this bug, list it under `known`.',
+    openBug:
+      'Further nightly runs can show a fix. If you have fixed the bug, put `Fixes: ID` into a commit message. If the fix has to wait, list the bug under `known`.',
     nightStopped: 'Repeat the command to continue.',
     damagedNight: 'Restore the file that the message names. Without it, a bug of that nightly run may be lost.',
     shallowClone: 'Run `git fetch --unshallow`, or give `actions/checkout` the input `fetch-depth: 0`.',

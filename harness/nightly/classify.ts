@@ -11,13 +11,14 @@ import {
   type FindingSources,
   findingsOfNight,
   isStillThere,
+  mayBeThere,
   unexpired,
   wideEntries,
   withExcuse,
   withFingerprintOfBug,
 } from './night-findings.ts';
 import { problemsOfNight } from './night-problems.ts';
-import { findingReason, openReason } from './night-words.ts';
+import { findingReason, openDoubt, openReason } from './night-words.ts';
 import type { Suite } from './suite.ts';
 import { type TestOfNight, testsOfNight } from './tests-of-night.ts';
 
@@ -67,6 +68,7 @@ export function summarizeNight(results: NightResults): NightSummary {
   const open = tests.find(({ verdict }) => verdict !== 'valid');
   const openId = open?.records.length === 0 ? 'noTime' : (open?.reasonId ?? 'notTested');
   const ofOpen = withId(openId, open === undefined ? [] : [testDoubt(open) ?? open.command]);
+  const ofBugs = withId('openBug', bugs.filter(mayBeThere).map(openDoubt));
   // Each test counts as one run of the night.
   const { verdict, reasonId } = verdictOf({
     wanted: [],
@@ -75,7 +77,7 @@ export function summarizeNight(results: NightResults): NightSummary {
       runs: { ...noEvidence.runs, passed: tests.length, failed: Number(open?.verdict === 'invalid') },
     },
     findings: reasons.map(() => ({ standing: 'new' })),
-    ...doubtFields([...doubts, ...withId('undecidedFinding', undecided), ...ofOpen]),
+    ...doubtFields([...doubts, ...withId('undecidedFinding', undecided), ...ofOpen, ...ofBugs]),
   });
   const limits = tests.flatMap((test) => limitOf(test) ?? []);
   const warnings = wideEntries(suite.known, records);

@@ -2,7 +2,7 @@
 import { isExpired } from '#harness/judge';
 import { hasTrigger } from '#harness/search';
 import type { KnownBug } from '#interfaces';
-import { type Bug, isOpen, isSeen } from './ledger/bug.ts';
+import { type Bug, isOpen, isSeen, isUnsettled } from './ledger/bug.ts';
 import { entryOf, symptomOf } from './ledger/same-bug.ts';
 import {
   findingsIn,
@@ -103,8 +103,12 @@ export function withExcuse(
 
 /** Whether a bug that has not shown keeps the night red. */
 export function isStillThere(bug: Bug): boolean {
-  const isExcused = bug.isKnown || bug.mayBeKnown === true || bug.declared !== null;
-  return isOpen(bug) && !isSeen(bug) && bug.isSameBuild === true && !isExcused;
+  return isUnsettled(bug) && !isSeen(bug) && bug.isSameBuild === true && bug.mayBeKnown !== true;
+}
+
+/** Whether a bug that has not shown keeps the night unknown: nobody can tell yet that it is fixed, or that it is a known one. */
+export function mayBeThere(bug: Bug): boolean {
+  return isUnsettled(bug) && !isSeen(bug) && !isStillThere(bug);
 }
 
 /** The entries without a trigger that have covered a finding with another fingerprint. */

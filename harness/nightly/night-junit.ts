@@ -8,9 +8,9 @@ import {
   type NightRecord,
   type NightSummary,
 } from './night.ts';
-import { isStillThere } from './night-findings.ts';
+import { isStillThere, mayBeThere } from './night-findings.ts';
 import { accountLines } from './night-screen.ts';
-import { openReason } from './night-words.ts';
+import { openDoubt, openReason } from './night-words.ts';
 import { testedSystems } from './tested-systems.ts';
 
 /**
@@ -31,7 +31,7 @@ export function junitXml(summary: NightSummary, store = 'store'): string {
         findings.find(({ fingerprint }) => fingerprint === record.fingerprint),
       ),
     );
-  const ofNight = doubts.map(
+  const ofNight = [...doubts, ...bugs.filter(mayBeThere).map(openDoubt)].map(
     (doubt) =>
       markup`<testcase classname="night" name="${doubt}" time="0"><skipped message="UNKNOWN: ${doubt}"/></testcase>`,
   );

@@ -3,7 +3,7 @@
 import { counted } from '#foundation';
 import { type Headline, headlineText } from '#harness/search';
 import { triesFolder } from '#harness/stored';
-import { type Bug, isOpen, isSeen } from './ledger/bug.ts';
+import { type Bug, isSeen, isUnsettled } from './ledger/bug.ts';
 import {
   findingRecords,
   isDetected,
@@ -32,7 +32,12 @@ const idsMax = 3;
 /** The sentence after the verdict, without its full stop. What a green night has not tested would fill several lines, so it stands apart. */
 export function nightSentence(summary: NightSummary): string {
   const headline = nightHeadline(summary);
-  return summary.verdict === 'green' ? headline.head : headlineText(headline);
+  return hasOnlyPassed(summary) ? headline.head : headlineText(headline);
+}
+
+/** Whether all its tests have passed, so that at most an earlier bug keeps it from being green. */
+function hasOnlyPassed({ verdict, reasonId }: NightSummary): boolean {
+  return verdict === 'green' || reasonId === 'openBug';
 }
 
 export function nightHeadline(summary: NightSummary): Headline {
@@ -41,7 +46,7 @@ export function nightHeadline(summary: NightSummary): Headline {
   const { sentence } = nightVerdicts[verdict];
   const count = (...states: readonly NightlyFailure['state'][]): number =>
     findings.filter(({ state }) => states.includes(state)).length;
-  const open = (summary.bugs ?? []).filter((bug) => isOpen(bug) && !bug.isKnown && bug.declared === null);
+  const open = (summary.bugs ?? []).filter(isUnsettled);
   const ids =
     open.length > idsMax
       ? `${open
@@ -50,7 +55,7 @@ export function nightHeadline(summary: NightSummary): Headline {
           .join(', ')}, …`
       : open.map(({ id }) => id).join(', ');
   const stillOpen = `${counted(open.length, 'bug')} ${open.length === 1 ? 'is' : 'are'} still open (${ids})`;
-  if (verdict === 'green') {
+  if (hasOnlyPassed(summary)) {
     const start = open.length === 0 ? sentence : `no bug has shown tonight, but ${stillOpen}`;
     return { head: [start, summary.promises?.count ?? '', head].filter((part) => part !== '').join('; '), untested };
   }
@@ -86,6 +91,10 @@ export function findingReason({ state, sentence, fingerprint, first: { evidence 
 
 export function openReason({ id, fingerprint, sighting }: Bug): string {
   return `open (${fingerprint}): the bug ${id} has not shown tonight, but the build is the same: ${sighting.sentence}`;
+}
+
+export function openDoubt({ id, fingerprint, sighting }: Bug): string {
+  return `open (${fingerprint}): the bug ${id} has not shown tonight, but no fix is shown yet: ${sighting.sentence}`;
 }
 
 /** How many runs the runner has spoiled, and by what; null: none. */

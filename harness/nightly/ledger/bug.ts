@@ -97,6 +97,11 @@ export function isOpen({ state }: Pick<Bug, 'state'>): boolean {
   return state !== 'fixed';
 }
 
+/** Whether it is open, and neither suppressed nor declared fixed. No night with such a bug is green. */
+export function isUnsettled(bug: Pick<Bug, 'state' | 'isKnown' | 'declared'>): boolean {
+  return isOpen(bug) && !bug.isKnown && bug.declared === null;
+}
+
 /** Whether it has shown in the latest night. */
 export function isSeen({ trend }: Pick<Bug, 'trend'>): boolean {
   return (trend.at(-1) ?? 0) > 0;

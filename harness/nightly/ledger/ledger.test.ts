@@ -84,16 +84,26 @@ describe('a bug that has not shown', () => {
     expect(last(first, ['a', [passed], 'abcdef12-network']).verdict).toBe('red');
   });
 
-  test('is named in the first line on another build, and is red again on the old one', () => {
+  test('keeps the night unknown on another build, and is red again on the old one', () => {
     expect(screenOf(first, ['b', [passed]])).toMatch(
-      /^GREEN: no bug has shown tonight, but 1 bug is still open \(abcdef\)/,
+      /^UNKNOWN: no bug has shown tonight, but 1 bug is still open \(abcdef\)[^]*^To do: .*Fixes: ID/m,
     );
+    expect(junitXml(last(first, ['b', [passed]]))).toMatch(/<skipped message="UNKNOWN: .* the bug abcdef /);
+    expect(last(first, ['b', [passed], 'abcdef12-network+power']).verdict).toBe('green');
     expect(last(first, ['b', [passed]], ['a', [passed]]).verdict).toBe('red');
+  });
+
+  test('keeps a night unknown that has not tested its system', () => {
+    const other = { ...passed, command: 'run queue', systems: [{ name: 'queue', commit: 'b' }] };
+    expect(last(first, ['', [other]])).toMatchObject({ reasonId: 'openBug', bugs: [{ isSameBuild: null }] });
   });
 
   test('has the same build if an earlier release has only stored less about it', () => {
     const hashed = (build: string): Night => ['a', [{ ...passed, systems: [{ name: 'kv', commit: 'a', build }] }]];
-    expect([last(first, hashed('1')).verdict, last(first, hashed('1'), hashed('2')).verdict]).toEqual(['red', 'green']);
+    expect([last(first, hashed('1')).verdict, last(first, hashed('1'), hashed('2')).verdict]).toEqual([
+      'red',
+      'unknown',
+    ]);
   });
 
   test('keeps the night red after a commit that leaves the programs alone, which may still be shown to be a fix', () => {
@@ -149,7 +159,7 @@ describe('an excuse', () => {
   test('for an undecided finding ends with its entry', () => {
     const open: Night = ['a', [after('clock+network', { standing: 'undecided' })], entry.fingerprint];
     expect([last(open, ['a', [passed], entry.fingerprint]).verdict, last(open, ['a', [passed]]).verdict]).toEqual([
-      'green',
+      'unknown',
       'red',
     ]);
   });
@@ -197,7 +207,7 @@ describe('the build of a bug', () => {
       }).verdict;
     expect([verdictAfter(after('power')), verdictAfter(after('power'), { ...passed, kind: 'regression' })]).toEqual([
       'red',
-      'green',
+      'unknown',
     ]);
   });
 });
@@ -225,7 +235,7 @@ describe('the test file of a bug', () => {
       const wanted = ['runs', 'step'].map((subject) => ({ subject, isRequired: true, why: '', runs: 8 }));
       return ['b', [retested(6, { verdict: 'unknown', shown: { wanted, evidence } }), passed]];
     };
-    expect(screenOf(first, cut(6))).toMatch(/^GREEN: [^]*and 6 of the needed 8 runs have passed/);
+    expect(screenOf(first, cut(6))).toMatch(/^UNKNOWN: [^]*and 6 of the needed 8 runs have passed/);
     expect([6, 1].flatMap((effects) => statesOf(first, cut(6), cut(effects)))).toEqual(['fixed', 'open']);
   });
 
@@ -303,7 +313,7 @@ describe('the test file of a bug', () => {
 
   test('that cannot run makes no red night, and closes nothing', () => {
     const broken: NightRecord = { ...passed, ...retest, verdict: 'failed' };
-    expect(last(first, ['b', [broken, passed]])).toMatchObject({ verdict: 'green', bugs: [{ state: 'open' }] });
+    expect(last(first, ['b', [broken, passed]])).toMatchObject({ verdict: 'unknown', bugs: [{ state: 'open' }] });
   });
 
   test('that shows another bug stays the test of its own, and that bug gets the file of the failing run', () => {

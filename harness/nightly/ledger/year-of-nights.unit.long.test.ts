@@ -12,7 +12,7 @@ test('with a mishap in one of a hundred runs, 99 of 100 nights without a bug are
 test('bugs are new once, and are closed soon after their fix, but not before', async () => {
   const score = await scoreYears(2, { hasBugs: true, isRough: false });
   expect(score.bugsSeen).toBeGreaterThanOrEqual(60);
-  expect(score.greenWithSighting).toBe(0);
+  expect(score).toMatchObject({ greenWithSighting: 0, greenWithOpenBug: 0, ofThemRed: 0 });
   expect(score.fixedTooEarly).toBeLessThanOrEqual(score.bugsSeen / 100);
   expect(score.newTwice).toBeLessThanOrEqual(score.bugsSeen / 100);
   expect(score.ofThemClosedNextNight).toBeGreaterThanOrEqual(0.9 * score.fixesWithTest);
@@ -23,6 +23,8 @@ test('with branches, lost caches and short nights, no build that has shown a bug
   expect(score.bugsSeen).toBeGreaterThanOrEqual(60);
   expect(score).toMatchObject({
     greenOnShownBuild: 0,
+    greenWithOpenBug: 0,
+    ofThemRed: 0,
     fixedOnBranchWithout: 0,
     nightsWithoutNewTest: 0,
     nightsOverAThird: 0,

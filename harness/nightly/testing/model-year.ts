@@ -12,6 +12,7 @@ export type ModelAnswer = Readonly<{ summary: NightSummary; openMs: number }>;
 const noScore = {
   nightsWithoutBug: 0,
   ofThemNotGreen: 0,
+  ofThemRed: 0,
   bugsSeen: 0,
   fixedTooEarly: 0,
   newTwice: 0,
@@ -20,6 +21,8 @@ const noScore = {
   fixesWithoutTest: 0,
   ofThemClosed: 0,
   greenWithSighting: 0,
+  /** The build has a bug that the ledger lists as open, and that no commit has declared fixed. */
+  greenWithOpenBug: 0,
   /** The build has shown a bug since the ledger was last lost. */
   greenOnShownBuild: 0,
   /** It has shown one only before that. */
@@ -55,6 +58,11 @@ export async function scoreYear(plan: YearPlan, perform: (night: ModelNight) => 
     const isGreen = summary.verdict === 'green';
     score.nightsWithoutBug += Number(tested.bugs.length === 0);
     score.ofThemNotGreen += Number(tested.bugs.length === 0 && !isGreen);
+    score.ofThemRed += Number(tested.bugs.length === 0 && summary.verdict === 'red');
+    const open = (summary.bugs ?? []).filter(({ state, declared }) => state !== 'fixed' && declared === null);
+    score.greenWithOpenBug += Number(
+      isGreen && tested.bugs.some((bug) => open.some(({ id }) => named.get(id) === bug)),
+    );
     score.greenWithSighting += Number(isGreen && sighted.size > 0);
     score.greenOnShownBuild += Number(isGreen && shown.has(tested));
     score.greenAfterLoss += Number(isGreen && shownEver.has(tested) && !shown.has(tested));
