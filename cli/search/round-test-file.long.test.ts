@@ -38,10 +38,15 @@ describe('the test file of a hunt', { tags: ['simulator', 'python3', 'cc'], time
     expect(hunt.text).toMatch(/^# Steps:\n# +1\. Kill .*save_values[^]*nemesis-interval: 0\.3,/m);
   });
 
+  test('records the code that its failing runs have reached', () => {
+    expect(hunt.text).toMatch(/^failed: .*\nreached:\n +operations: .*write[^]*function=compact, /m);
+  });
+
   test('is written with a warning if no trial run can be made', async () => {
     const { said } = await writeAgain(() => Promise.reject(new StoreFull('the disk is full')));
-    expect(said).toMatch(/could not be tried, so it may fail less often than it says: the disk is full/);
+    expect(said).toMatch(/could not be tried, so its rate is not known yet: the disk is full/);
     expect(readFileSync(hunt.path, 'utf8')).toContain('nemesis-interval: 0.31');
+    expect(readFileSync(hunt.path, 'utf8')).not.toMatch(/^failed:/m);
   });
 
   test('keeps the whole plan if all trial runs of the explained steps pass', async () => {

@@ -25,3 +25,13 @@ test.each([
   const found = await ownRate({ failed: 2, runs: 2 }, async (seed) => outcomes[seeds.push(seed) - 1] ?? null);
   expect([found, seeds.length]).toEqual([rate, outcomes.length]);
 });
+
+test.each([
+  [[false, true], { failed: 3, runs: 6 }],
+  [[false, null], { failed: 2, runs: 5 }],
+  [[false, false, false, false, false, false], { failed: 2, runs: 10 }],
+])('the file of a rare failure runs until it fails once: %j', async (outcomes, rate) => {
+  const seeds: number[] = [];
+  const found = await ownRate({ failed: 2, runs: 4 }, async (seed) => outcomes[seeds.push(seed) - 1] ?? null);
+  expect([found, seeds.length]).toEqual([rate, outcomes.length]);
+});

@@ -23,7 +23,7 @@ const wholeSubject = partSubject('all steps in one run');
 const unknownReach: WantedProof = {
   subject: partSubject('whether the runs reach the code of the bug'),
   isRequired: false,
-  why: 'only a file from "export --test" records that code',
+  why: 'the file lacks "reached", which "export --test" records',
 };
 
 /** The passes of a file with a bug prove nothing while nobody knows how often that bug shows. */

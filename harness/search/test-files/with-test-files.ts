@@ -9,6 +9,8 @@ import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
 import { isSameViolation } from '../lab/related-violations.ts';
 import { runOfSystem, storedFailure } from '../lab/repeatable-run.ts';
 import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
+import { type FailingReach, recordedReach } from '../retest/reach/recorded-reach.ts';
+import type { Rate } from '../triage/failure-rates.ts';
 import { type Draft, explainedDrafts } from './drafts-of-run.ts';
 import { ownRate, rateIfAsOften } from './file-rate.ts';
 import { type FileRun, fileRun } from './file-run.ts';
@@ -28,7 +30,7 @@ const whyAside = 'It ran a draft of the regression test, and may be another bug.
 
 /**
  * The report, in which each new finding names its `test`, or says `whyNoTest`. An error loses only that file. `context` null: this machine
- * makes no run, so the numbers stay as they were found.
+ * makes no run, so the numbers stay as they were found, and the file has no rate.
  */
 export async function withTestFiles(
   report: HuntedSystem,
@@ -121,7 +123,7 @@ export async function testOf(
     openTestFile(path, { load: async () => system, text: testFileText(one) });
   for (const found of drafts.map((draft): Draft => ({ ...draft, ...common }))) {
     const { plan } = (await open(found)).plan(0);
-    const tried = trying === null ? found : await triedDraft(found, open, trying);
+    const tried = trying === null ? untried(found) : await triedDraft(found, open, trying);
     if (tried === null) continue;
     storeTestFile(path, testFileText(tried, { sentence, explained, plan }), { isFinal: tried.failed !== undefined });
     return { test: path };
@@ -129,7 +131,12 @@ export async function testOf(
   return { whyWholeTest: `its steps did not fail as a file. ${exporting}` };
 }
 
-/** The draft with the rate of its own runs, and with round numbers if those fail as often. Null: it does not fail. */
+/** A rate lets a change pass, so steps get one only together with what their failing runs have reached. A scene is written as it was played. */
+function untried(draft: Draft): Draft {
+  return draft.scene === undefined ? { ...draft, failed: undefined } : draft;
+}
+
+/** The draft with the rate and the reach of its own runs, and with round numbers if those fail as often. Null: it does not fail. */
 async function triedDraft(
   found: Draft,
   open: (draft: Draft) => Promise<OpenTestFile>,
@@ -143,29 +150,37 @@ async function triedDraft(
   // The finding is known already, so a run that cannot be made counts as an interrupted one.
   const trialRun = async (draft: Draft, seed: number): Promise<FileRun | null> => {
     try {
-      return await fileRun(await open(draft), lab, { seed, endsEarly: true });
+      return await fileRun(await open(draft), lab, { seed, endsEarly: true, recordsReach: true });
     } catch (error) {
       if (!(error instanceof OperatingError)) throw error;
-      runner.say(`the regression test could not be tried, so it may fail less often than it says: ${errorLine(error)}`);
+      runner.say(`the regression test could not be tried, so its rate is not known yet: ${errorLine(error)}`);
       return null;
     }
   };
+  const failing = new Map<Draft, readonly FailingReach[]>();
+  const rated = (draft: Draft, failed: Rate): Draft => {
+    const reached = recordedReach(failing.get(draft) ?? []);
+    return reached === null ? untried(draft) : { ...draft, failed, reached };
+  };
   const fails = async (draft: Draft, seed: number): Promise<boolean | null> => {
-    const { attempt } = (await trialRun(draft, seed)) ?? {};
-    if (attempt === undefined) return null;
+    const run = await trialRun(draft, seed);
+    if (run === null) return null;
+    const { attempt } = run;
     lab.settle(attempt.directory, others.addOthers(attempt, [recorded], whyAside));
-    const hasFailed = attempt.violations?.some((one) => isSameViolation(recorded, one)) === true;
+    const violation = attempt.violations?.find((one) => isSameViolation(recorded, one));
+    const hasFailed = violation !== undefined;
+    if (hasFailed && run.failing !== null) failing.set(draft, [...(failing.get(draft) ?? []), run.failing(violation)]);
     (runner.log ?? runner.say)(
       `the regression test${draft === round ? ' with round numbers' : ''}, run ${seed}: it ${hasFailed ? 'fails' : 'does not fail'}`,
     );
     return hasFailed;
   };
   const asOften = round && (await rateIfAsOften(found.failed ?? { failed: 1, runs: 1 }, (seed) => fails(round, seed)));
-  if (round !== null && asOften !== null) return { ...round, failed: asOften };
+  if (round !== null && asOften !== null) return rated(round, asOften);
   // A scene is written as it was played, and a file without a rate claims none.
   if (found.failed === undefined || found.scene !== undefined) return found;
   const failed = await ownRate(found.failed, (seed) => fails(found, seed));
-  return failed && { ...found, failed };
+  return failed && rated(found, failed);
 }
 
 /** Steps that failed once, and then in none of their further runs, would pass with the bug. */

@@ -45,6 +45,9 @@ test('the record has the code that needs work, and not that of a start, of a rep
     return failingReach({ served: { write }, places }, crash, { ops, exits: [] });
   };
   expect(recordedReach([run(40, 900, seen(entry('retry'), 4000)), run(30, 1300)])).toEqual(reach);
+  // A request may arrive while a node starts.
+  const early = seen(call('write', 'data/log', 'append'), 3000, true);
+  expect(recordedReach([run(40, 900, early), run(30, 1300)])).toEqual(reach);
 });
 
 const [append, evict, compact] = [seen(entry('append')), seen(entry('evict')), seen(entry('compact'))];
@@ -53,10 +56,24 @@ const [write, truncate] = [seen(call('write', 'data/log')), seen(call('truncate'
 test.each([
   ['the same code', [append, evict, compact], []],
   ['a later compaction', [append, evict, idle('compact')], [['function=compact', true]]],
-  ['only the call of a start', [append, evict, seen(truncate.place, 0, true)], [['function=compact', true]]],
+  [
+    'only the call of a start',
+    [append, evict, idle('compact'), seen(truncate.place, 0, true)],
+    [['function=compact', true]],
+  ],
   ['only the function of a start', [append, evict, seen(compact.place, 0, true)], [['function=compact', true]]],
   ['a later eviction', [append, idle('evict'), compact], [['function=evict', true]]],
   ['a copy that is renamed', [append, evict, seen(call('rename', 'data/log'))], []],
+  ['its compaction removed', [append, evict, seen(truncate.place, 0, true)], [['function=compact', false]]],
+  [
+    'a later compaction and no names',
+    [write],
+    [
+      ['function=compact', true],
+      ['function=evict', false],
+    ],
+  ],
+  ['a later compaction that is inlined', [idle('append'), write, evict], [['function=compact', true]]],
   ['no names', [write, truncate], [['function=evict', false]]],
   ['inlined functions', [idle('append'), write, idle('evict'), compact], [['function=evict', false]]],
 ] as const)('a build with %s', (_, places, missing) => {

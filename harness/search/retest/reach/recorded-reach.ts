@@ -4,15 +4,15 @@ import type { Op } from '#checker';
 import { faultWindows, type Violation } from '#harness/judge';
 import type { DiskCall, Place, UnexpectedExit } from '#interfaces';
 import type { Reach, RunReach } from './reach.ts';
-import { writtenPlace } from './written-place.ts';
+import { readPlace, writtenPlace } from './written-place.ts';
 
-/** The first time that a run has reached a place. `isRoutine`: its first successful operation did, so the amount of work says enough. */
-type Visit = Readonly<{ place: Place; atMs: number; isRoutine: boolean; isInFault: boolean }>;
+/** The first time that a run has reached a place. `isRoutine`: its first successful operation did, so the amount of work says enough. `isOfStart`: a start reaches it too. */
+type Visit = Readonly<{ place: Place; atMs: number; isRoutine: boolean; isOfStart: boolean; isInFault: boolean }>;
 
 /** What a failing run has reached before its violation, by written place. Functions are in the order of their first entries. */
 export type FailingReach = Readonly<{ served: RunReach['served']; visits: ReadonlyMap<string, Visit> }>;
 
-/** A place that all failing runs have reached, with its time in each. */
+/** A place that all failing runs have reached, with its time in each. `isRoutine`: it makes no piece of its own. */
 type Shared = Readonly<{ text: string; place: Place; timesMs: readonly number[]; isRoutine: boolean; isCalm: boolean }>;
 
 /** Places that are first reached within this time of each other, in every run, are one piece of code. */
@@ -22,7 +22,7 @@ const callsOnNames: readonly DiskCall[] = ['rename', 'unlink', 'truncate', 'crea
 /** A program gets these for a mistake that it has not noticed. */
 const suddenSignals: readonly string[] = ['SIGSEGV', 'SIGBUS', 'SIGFPE'];
 
-/** Leaves out the code of a start, because the steps demand that, and the code with which a program reports its failure. */
+/** Leaves out what only a start has reached, because the steps demand that, and the code with which a program reports its failure. */
 export function failingReach(
   { served, places }: RunReach,
   violation: Violation,
@@ -45,7 +45,7 @@ export function failingReach(
   const visits = new Map<string, Visit>();
   for (const { place, occurrences } of places) {
     const [text, atNs] = [textOf(place), occurrences.find(({ isStarting }) => !isStarting)?.atNs];
-    if (atNs === undefined || (ofStart.has(text) && !isOnNames(place))) continue;
+    if (atNs === undefined) continue;
     const atMs = atNs / 1e6;
     if (atMs > endMs || mayReport(place, atMs) || atMs >= (visits.get(text)?.atMs ?? Number.POSITIVE_INFINITY))
       continue;
@@ -53,6 +53,7 @@ export function failingReach(
       place,
       atMs,
       isRoutine: atNs <= routineNs,
+      isOfStart: ofStart.has(text) && !isOnNames(place),
       isInFault: windows.some(({ injectedNs, healedNs }) => injectedNs <= atNs && atNs <= (healedNs ?? atNs)),
     });
   }
@@ -70,7 +71,8 @@ export function recordedReach(runs: readonly FailingReach[]): Reach | null {
   const shared = [...first.visits].flatMap(([text, { place }]): readonly Shared[] => {
     const visits = runs.flatMap((run) => run.visits.get(text) ?? []);
     if (visits.length < runs.length || !isTelling(place)) return [];
-    const [isRoutine, isCalm] = [visits.every((one) => one.isRoutine), !visits.some((one) => one.isInFault)];
+    const isRoutine = visits.every((one) => one.isRoutine) || visits.some((one) => one.isOfStart);
+    const isCalm = !visits.some((one) => one.isInFault);
     return [{ text, place, timesMs: visits.map(({ atMs }) => atMs), isRoutine, isCalm }];
   });
   const code = piecesOf(shared);
@@ -97,11 +99,13 @@ function piecesOf(shared: readonly Shared[]): readonly (readonly string[])[] {
     .toSorted((one, other) => other.weight - one.weight || other.atMs - one.atMs)
     .slice(0, most.pieces);
   const pieces = ranked.map(({ piece }) => piece);
-  // Only a function with a call shows that a build inlines, so a function without one gets such a neighbour.
-  const isBare = ranked.some(({ weight }) => weight < 2);
-  const usual = shared.find(({ place, isRoutine }) => isRoutine && callersOf(place).length > 0);
+  // Only a usual function with its call shows whether a build inlines or strips its functions, or has removed one.
+  const hasFunction = pieces.flat().some((text) => readPlace(text).place.kind === 'entry');
+  const [usual] = shared
+    .filter(({ place, isRoutine }) => isRoutine && callersOf(place).length > 0)
+    .toSorted((one, other) => Math.max(...one.timesMs) - Math.max(...other.timesMs));
   const caller = usual && callersOf(usual.place).find((text) => shared.some((one) => one.text === text));
-  return isBare && usual !== undefined && caller !== undefined ? [...pieces, [caller, usual.text]] : pieces;
+  return hasFunction && usual !== undefined && caller !== undefined ? [...pieces, [caller, usual.text]] : pieces;
 }
 
 /** The most telling calls of a group, the function that makes them or else its first one, and a line of the log for a program without functions. */
