@@ -81,5 +81,6 @@ export {
   testedDefinition,
 } from './tested-definition.ts';
 export { withChecksOf } from './with-checks-of.ts';
+export { withClientsOf } from './with-clients-of.ts';
 export { customWorkloadsOf } from './workload-definition.ts';
 export { HttpConnection } from './yaml/http-connection.ts';

@@ -12,8 +12,11 @@ export type PlannedDefinition = Readonly<{
   set: Readonly<Record<string, string>>;
   /** What a look has added to the definition; absent: there was none. */
   settled?: Settled;
-  /** Only in the run of a baseline: the definition whose workloads and checks it has, and the settings of that one. */
-  checksOf?: Readonly<{ source: string; set: Readonly<Record<string, string>> }>;
+  /**
+   * Only in the run of a baseline or of an earlier commit: the definition whose workloads and checks it has, and the settings of that one.
+   * `hasClients`: it has all clients of that one too.
+   */
+  checksOf?: Readonly<{ source: string; set: Readonly<Record<string, string>>; hasClients?: true }>;
   /** The flags of `maelstrom test`; absent: another command made the plan. */
   typed?: readonly GivenOption[];
   /** The value of `--image`; null: the definition's image. */

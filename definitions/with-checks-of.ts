@@ -27,13 +27,7 @@ const checkKeys: readonly string[] = [...ruleKeys, 'finalCheck', 'digest', 'loca
  * the `routes` of the baseline. Otherwise its requests open connections of their own, and no run is the same on both builds.
  */
 export function withChecksOf(baseline: SystemDefinition, tested: SystemDefinition, set: Settings): SystemDefinition {
-  const settings = settingsWithSecrets({ ...defaultSettings(tested), ...set });
-  const asTested =
-    <Rest extends readonly unknown[], Result>(call: (at: ClusterNode, s: Settings, ...rest: Rest) => Result) =>
-    (at: ClusterNode, s: Settings, ...rest: Rest): Result => {
-      for (const node of at.cluster ?? [at]) tested.routes?.nodes.add(node);
-      return call(at, { ...s, ...settings }, ...rest);
-    };
+  const asTested = callsOf(tested, set);
   const { finalCheck, digest, localRead, failStatuses, reachesOutside } = tested;
   const customWorkloads = customWorkloadsOf(tested);
   const clients = Object.entries(tested.workloads)
@@ -57,4 +51,19 @@ export function withChecksOf(baseline: SystemDefinition, tested: SystemDefinitio
     customWorkloads,
     workloads: { ...baseline.workloads, ...Object.fromEntries(clients) },
   };
+}
+
+type NodeCall<Rest extends readonly unknown[], Result> = (at: ClusterNode, s: Settings, ...rest: Rest) => Result;
+
+/** Lets the functions of `tested` talk to the nodes of another definition, with their own settings. */
+export function callsOf(
+  tested: SystemDefinition,
+  set: Settings,
+): <Rest extends readonly unknown[], Result>(call: NodeCall<Rest, Result>) => NodeCall<Rest, Result> {
+  const settings = settingsWithSecrets({ ...defaultSettings(tested), ...set });
+  return (call) =>
+    (at, s, ...rest) => {
+      for (const node of at.cluster ?? [at]) tested.routes?.nodes.add(node);
+      return call(at, { ...s, ...settings }, ...rest);
+    };
 }

@@ -14,6 +14,7 @@ import {
   type SystemDefinition,
   testedDefinition,
   withChecksOf,
+  withClientsOf,
 } from '#definitions';
 import { importDefault, moduleUrl, nearestWord, orElse, type Secrets, UsageError } from '#foundation';
 import { partialResults } from '#harness/report';
@@ -67,7 +68,8 @@ export async function plannedSystem(
   const loaded = { ...own, composed, secrets, ...(await firstBuildOf(plan, spoken)) };
   if (checksOf === undefined) return testedDefinition(loaded);
   const { definition: tested } = await loadDefinition(checksOf.source, { beside: loaded, spoken, settled });
-  return testedDefinition({ ...loaded, definition: withChecksOf(loaded.definition, tested, checksOf.set) });
+  const combined = checksOf.hasClients === true ? withClientsOf : withChecksOf;
+  return testedDefinition({ ...loaded, definition: combined(loaded.definition, tested, checksOf.set) });
 }
 
 /** @throws UsageError */

@@ -1,5 +1,5 @@
 import { composeSources, launchOf, originOfLaunch, readSecrets, secretsOfRun } from '#definitions';
-import type { Secrets } from '#foundation';
+import { type Secrets, textIn, withoutSecrets } from '#foundation';
 import type { ProgramOrigin } from '#interfaces';
 import { loadDefinition } from './load-definition.ts';
 
@@ -10,11 +10,12 @@ export async function programOrigin(
     environment,
     ...given
   }: Readonly<{ environment: string; set: Readonly<Record<string, string>>; image: string | null }>,
-): Promise<ProgramOrigin & Readonly<{ runsImages: boolean; secrets: Secrets }>> {
+): Promise<ProgramOrigin & Readonly<{ runsImages: boolean; secrets: Secrets; text: string }>> {
   const loaded = await loadDefinition(source);
   const { name, definition } = loaded;
   const launch = launchOf(loaded, environment, given);
   const found = secretsOfRun(loaded, { set: given.set, nodes: [], composed: await composeSources(name, definition) });
   const secrets = { ...found, ...readSecrets(name, definition) };
-  return { ...(await originOfLaunch(launch)), runsImages: launch.form === 'image', secrets };
+  const text = withoutSecrets(textIn(source), secrets);
+  return { ...(await originOfLaunch(launch)), runsImages: launch.form === 'image', secrets, text };
 }

@@ -86,6 +86,27 @@ test('the search names the commit, goes on where it stopped, and leaves the repo
   expect(await bisect()).toEqual({ status, stdout, stderr: '' });
 });
 
+test("each commit starts in its own way and gets today's checks, so one that only adds a check is not blamed", {
+  tags: ['simulator', 'cc'],
+}, async () => {
+  const logging = (options: string): string =>
+    `${clients}process: echo checksum mismatch; exec ./server ${options}\n${build}`;
+  const { root, git, testPath, bisect } = repositoryWith(['0'], logging('{port} {data}'));
+  // Today's command would not start the first commit.
+  writeFileSync(join(root, 'kv/options'), '');
+  writeFileSync(join(root, 'kv/kv.yaml'), `${logging('{port} {data} < options')}alarms: [checksum mismatch]\n`);
+  git('add', '--all');
+  git('commit', '--quiet', '--message', 'Watch the log');
+  execFileSync('/bin/sh', ['-c', build.replace('build: ', '')], { cwd: join(root, 'kv') });
+  const steps = 'system: project/kv/kv.yaml\noptions: { time-limit: 1 }\nsteps: []\n';
+  writeFileSync(testPath, steps);
+  const { files } = JSON.parse(
+    (await callBallotproof('retest', testPath, '--json', '--store', `${root}-store`)).stdout,
+  );
+  writeFileSync(testPath, `${steps}failure: ${JSON.stringify(files[0].violations[0].kind)}\nfailed: 5 of 5 runs\n`);
+  expect(JSON.parse((await bisect('--json')).stdout)).toMatchObject({ end: { kind: 'older' } });
+});
+
 test('a build that never ends is stopped at the deadline, and says nothing about its commit', async () => {
   const { testPath, leftovers } = repositoryWith(['0', '1'], `${program}build: sleep 600\n`);
   const request = { testPath, bad: 'HEAD', state: null, signal: new AbortController().signal, originOf: programOrigin };

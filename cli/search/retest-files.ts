@@ -1,7 +1,7 @@
 import { errorLine, exitStatus, OperatingError, oneLine } from '#foundation';
 import { moveEarlyToSimulate } from '#harness/cluster';
 import type { Finding } from '#harness/judge';
-import { knownBugs, knownFindings, recordFindings } from '#harness/nightly';
+import { knownBugs, knownFindings, recordFindings, todaysClients } from '#harness/nightly';
 import { sendResult } from '#harness/run';
 import {
   lacksRate,
@@ -33,7 +33,7 @@ export async function retestFiles(
   request: RetestFilesRequest,
 ): Promise<number> {
   const { store } = options;
-  const opened = await openTestFiles(paths, options, lookPlace(options));
+  const opened = await openTestFiles(paths, { ...options, clientsOf: todaysClients() }, lookPlace(options));
   await moveIfSimulated(opened);
   using runner = terminalRunner(store, { stopping: 'stopping: unfinished tests end unknown', isQuiet: true });
   const isOtherBuild = (options.system ?? options.set ?? options.image) !== undefined;

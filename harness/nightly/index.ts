@@ -13,6 +13,7 @@
 export { nightOnWorkers } from './adapters/night-on-workers.ts';
 export { mergeNights, type NightlyOptions, runNight } from './adapters/run-night.ts';
 export { searchCommit } from './commit-search/adapters/search-commit.ts';
+export { todaysClients } from './commit-search/adapters/todays-clients.ts';
 export { type CommitSearch, runsOfSearch, searchSentence, shortCommit } from './commit-search/commit-search.ts';
 export { compareStored, storedComparisonText } from './compare-stored.ts';
 export { folderBytes } from './kept-runs.ts';

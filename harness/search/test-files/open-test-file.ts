@@ -17,7 +17,12 @@ import { fileEnvironments, type TestFile, testFileSchema, usual, type WrittenSte
 
 /** `system`, `environment`, `set` and `image` override the file. `text`: its content (default: it is read). */
 export type TestFileRequest = Readonly<{
-  load(source: string, environment: string, setUp?: TestFile['antithesis']): Promise<TestedSystem>;
+  load(
+    source: string,
+    environment: string,
+    setUp?: TestFile['antithesis'],
+    set?: TestFile['set'],
+  ): Promise<TestedSystem>;
   system?: string;
   environment?: string | undefined;
   set?: readonly string[];
@@ -69,7 +74,7 @@ export async function openTestFile(path: string, request: TestFileRequest): Prom
   const isSimulated = traitsOf(environment).isVirtual;
   if (!isSimulated) refuseOnRealNodes(yaml, file, environment);
   const source = request.system ?? systemOfFile(path, file.system);
-  const system = await request.load(source, environment, file.antithesis).catch((error: unknown) => {
+  const system = await request.load(source, environment, file.antithesis, file.set).catch((error: unknown) => {
     throw request.system === undefined && !existsSync(source) ? located(yaml.at('system'), error) : error;
   });
   const steps = (file.steps ?? []).map((step) => (typeof step === 'string' ? { fault: step } : step));

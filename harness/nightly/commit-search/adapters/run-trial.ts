@@ -12,6 +12,7 @@ import { tether } from '../../subcommand/tether.ts';
 import type { Trial, TrialResult } from '../commit-search.ts';
 import { trackedFiles } from './repository.ts';
 import { imageVariable } from './searched-test.ts';
+import { clientsVariable } from './todays-clients.ts';
 import type { WorkTree } from './work-tree.ts';
 
 /** `signal` ends the command within two seconds. */
@@ -67,7 +68,7 @@ async function runCommand(
     : null;
 }
 
-/** Runs `retest` on the checked out commit. @throws UsageError for trouble that says nothing about the commit, such as a full disk */
+/** Runs `retest` on the checked out commit, with today's clients and checks. @throws UsageError for trouble that says nothing about the commit, such as a full disk */
 export async function runTrial(
   { seed, runs }: Trial,
   tree: WorkTree,
@@ -78,9 +79,10 @@ export async function runTrial(
   const image = usesImage ? ['--image', tree.images.given] : [];
   // Experiments that name the trigger of a failure would only cost time.
   const unset = [knownVariable, journalVariable, memoryVariable].map((name) => [name, undefined]);
+  const told = { [sendsResultsVariable]: '1', [clientsVariable]: tree.todaysDefinition };
   const child = execa(process.execPath, [program, 'retest', tree.testPath, '--json', ...options, ...image], {
     cwd: tree.project,
-    env: { ...tree.variables, ...Object.fromEntries(unset), ...tree.images.variables, [sendsResultsVariable]: '1' },
+    env: { ...tree.variables, ...Object.fromEntries(unset), ...tree.images.variables, ...told },
     stdio: ['ignore', 'pipe', 'pipe'],
     ipc: true,
     serialization: 'json',

@@ -9,11 +9,11 @@ import { type Rate, systemOfFile, testFileSchema } from '#harness/search';
 import type { ProgramOrigin } from '#interfaces';
 import { type Repository, repositoryOf, trackedFiles } from './repository.ts';
 
-/** Loads a definition, and tells where the program of its nodes comes from. @throws UsageError */
+/** Loads a definition, and tells where the program of its nodes comes from. `text`: that of its file, without secrets. @throws UsageError */
 export type OriginOf = (
   source: string,
   run: Readonly<{ environment: string; set: Readonly<Record<string, string>>; image: string | null }>,
-) => Promise<ProgramOrigin & Readonly<{ runsImages: boolean; secrets: Secrets }>>;
+) => Promise<ProgramOrigin & Readonly<{ runsImages: boolean; secrets: Secrets; text: string }>>;
 
 /** A test file whose system can be built from the commits of a repository. */
 export type SearchedTest = Readonly<{
@@ -78,7 +78,7 @@ export async function searchedTest(path: string, originOf: OriginOf): Promise<Se
     buildsImage,
     secrets: origin.secrets,
     recorded: failed,
-    hash: hash('sha256', JSON.stringify([keys, origin.build])).slice(0, 12),
+    hash: hash('sha256', JSON.stringify([keys, origin.build, origin.text])).slice(0, 12),
     textFor: (tree) => {
       const beside = (text = ''): string =>
         orElse(() => statSync(resolve(dirname(path), text)).isFile(), false) ? resolve(dirname(path), text) : text;

@@ -12,7 +12,7 @@ import type { SearchedTest } from './searched-test.ts';
 /** `yarn` installs only without the name of a script. */
 const installation = /\b(?:npm (?:ci|i|install)|pnpm (?:i|install)|yarn install)\b|\byarn(?: +-\S+)* *(?:$|[;&|)])/m;
 
-/** A temporary checkout, in which nothing leads back to the code of the user's. */
+/** A temporary checkout, from which no node or build is led back to the code of the user's. */
 export class WorkTree implements AsyncDisposable {
   readonly #scratch = new ScratchCheckout();
   readonly #test: SearchedTest;
@@ -53,6 +53,11 @@ export class WorkTree implements AsyncDisposable {
   /** The folder of the definition. */
   get project(): string {
     return dirname(join(this.tree, this.#test.definition));
+  }
+
+  /** The definition in the user's checkout. Its clients and checks judge each commit. */
+  get todaysDefinition(): string {
+    return join(this.#test.repository.root, this.#test.definition);
   }
 
   /** A line that a command has printed in it, without secrets. A build also has those of the whole environment, and of files of its own. */
