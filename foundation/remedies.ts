@@ -129,6 +129,7 @@ export const remedies = {
   'A retest or a certificate proves too little': {
     tooRare:
       'Give the failing run to `retest` while the program has the bug, and apply the fix again. Or name the fix with `--set`, `--system` or `--image`.',
+    unfinishedRetest: 'Raise `--time-limit`. Fewer runs than the test needs do not rule out luck.',
     sameBuild: 'Rebuild the program. If the definition does not name the changed file, commit the change.',
     noTestFile: 'Hunt again with the new program.',
     notReproduced: 'Raise `--tries` or `--time-limit`.',

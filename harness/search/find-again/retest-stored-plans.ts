@@ -15,6 +15,7 @@ import { planAsHit } from '../replay/replay-plan.ts';
 import { lostService } from '../retest/reach/reach.ts';
 import { retestFindings } from '../retest/retest-findings.ts';
 import { harsherRuns, type NamedPlan, planBeforeShrinking } from '../retest/retest-plans.ts';
+import { cutShort } from '../test-files/file-verdict.ts';
 import { buildOf } from '../test-files/recorded-rate.ts';
 import type { TestedFile, TestFileContext } from '../test-files/run-test-file.ts';
 import { readExactLink } from './exact-run.ts';
@@ -78,7 +79,7 @@ export async function retestStoredPlans(
   runner.show?.({ doing: 'the stored plan on the new program' });
   for await (const { name, plan, trial, attempt } of inOrder(jobs.values(), home.isSupervised ? context.workers : 1)) {
     if (trial === null || attempt === null) {
-      doubts.push({ id: 'cancelled', sentence: `it was stopped before ${name} had ended` });
+      doubts.push(cutShort(lab.isTimeUp, `before ${name} had ended`));
       break;
     }
     (runner.log ?? runner.say)(shortLine(`${name}: ${attemptText(attempt, wanted)}`));

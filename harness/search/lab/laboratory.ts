@@ -58,6 +58,11 @@ export class Laboratory implements Disposable {
     return this.#context.runner.stop.aborted || this.#context.deadline.aborted;
   }
 
+  /** Whether it is over only because of its deadline. */
+  get isTimeUp(): boolean {
+    return this.#context.deadline.aborted && !this.#context.runner.stop.aborted;
+  }
+
   /** Runs a plan to its end. Null: the run was interrupted, and says nothing. @throws StoreFull */
   async run(plan: RunPlan, open: OpenTest, options: TrialOptions = {}): Promise<Trial | null> {
     const { runner, deadline } = this.#context;

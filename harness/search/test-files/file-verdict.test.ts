@@ -61,6 +61,16 @@ test.each<readonly [readonly Run[], string]>([
   expect(reason.kind === 'missing' ? reason.proof.why : reason.kind).toContain(words);
 });
 
+test.each<readonly [readonly Run[], string]>([
+  [[{}], 'unfinishedRetest'],
+  [[{}, { verdict: 'unknown' }], 'unfinishedRetest'],
+  [[{}, { miss: noCall }], 'unfinishedRetest'],
+  [[{ miss: noCall }, { miss: noCall }], 'idleStep'],
+])('a time limit is the reason for too few runs, unless a step never takes effect (%#)', (runs, reasonId) => {
+  const judged = verdictOf({ ...fileEvidence(exported, runs.map(seen), 3, true), findings: [] });
+  expect(judged).toMatchObject({ verdict: 'unknown', reasonId });
+});
+
 test('a step that always provokes a known bug is left out, which only a file without a recorded bug can pass', () => {
   const spoiled = [seen({ verdict: 'invalid' }), seen({ verdict: 'invalid' })];
   expect([spoiled.slice(1), spoiled, [...spoiled, seen({})]].map((runs) => spoilingSteps(written, runs, 1))).toEqual([

@@ -90,27 +90,40 @@ export function evidenceOfFileRun(file: Demands, ofRun: Evidence, misses: Misses
   ]);
 }
 
-/** What the file wants, which no known bug changes, and the sum of its runs. Each `why` of a required proof is a whole sentence. */
-export function fileEvidence(file: Demands, all: readonly SeenRun[], needed: number): CommandEvidence {
+/**
+ * What the file wants, which no known bug changes, and the sum of its runs. Each `why` of a required proof is a whole sentence. `isTimeUp`: the
+ * time limit has kept further runs from being made.
+ */
+export function fileEvidence(
+  file: Demands,
+  all: readonly SeenRun[],
+  needed: number,
+  isTimeUp = false,
+): CommandEvidence {
   const { steps, checks, reached } = file;
   const evidence = together(all.map((run) => run.evidence));
   const passed = all.filter((run) => run.evidence.runs.passed > 0);
   const least = wholeMin(file, needed);
   const { inconclusive, failed } = evidence.runs;
-  const tooFew =
-    evidence.doubt !== null
-      ? `${inconclusive} of ${counted(all.length, 'run')} ended unknown: ${evidence.doubt.replace(/\.$/, '')}`
-      : `it was stopped after ${passed.length} of ${counted(needed, 'run')}`;
-  const tooFewId = evidence.doubt === null ? 'cancelled' : (evidence.doubtId ?? 'manyUnknownRuns');
+  // If most runs have no verdict, `verdictOf` names that before any proof.
+  const { id: tooFewId, sentence: tooFew }: Reason =
+    evidence.doubt === null || isTimeUp
+      ? cutShort(isTimeUp, `after ${passed.length} of ${counted(needed, 'run')}`)
+      : {
+          id: evidence.doubtId ?? 'manyUnknownRuns',
+          sentence: `${inconclusive} of ${counted(all.length, 'run')} ended unknown: ${evidence.doubt.replace(/\.$/, '')}`,
+        };
   const ofSteps = steps
     .map((_, index) => ({ index, misses: all.flatMap(({ misses }) => misses[index] ?? []) }))
     .toSorted((one, other) => other.misses.length - one.misses.length)
     .flatMap(({ index, misses: [miss, ...more] }): readonly WantedProof[] => {
       const step = stepWords(file, index);
-      const why = miss
+      // A step that takes effect now and then only needs its further runs.
+      const isIdle = miss !== undefined && !(isTimeUp && passed.length < needed && more.length + 1 < all.length);
+      const why = isIdle
         ? `${step} took no effect in ${more.length + 1} of ${counted(all.length, 'run')}: ${miss.why}`
         : tooFew;
-      const id = miss ? 'idleStep' : tooFewId;
+      const id = isIdle ? 'idleStep' : tooFewId;
       const isHindered = all.some(({ suspect }) => suspect === index);
       const survived = { ...required(partSubject(step), id, why, least), isHindered };
       return hasBug(file)
@@ -141,6 +154,13 @@ export function fileEvidence(file: Demands, all: readonly SeenRun[], needed: num
     ),
   ];
   return { wanted, evidence };
+}
+
+/** Why a retest has not made all its runs: its time limit, or else a signal. `when` ends the sentence. */
+export function cutShort(isTimeUp: boolean, when: string): Reason {
+  return isTimeUp
+    ? { id: 'unfinishedRetest', sentence: `its time limit came ${when}` }
+    : { id: 'cancelled', sentence: `it was stopped ${when}` };
 }
 
 /** The indexes of the steps after which runs have failed again and again, and that no run has survived. Later runs leave them out. */

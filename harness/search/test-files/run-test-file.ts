@@ -109,6 +109,7 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
   let counting: FileRun[] = [];
   let shown: FileRun | null = null;
   let beyondBounds: ClockSpread | null = null;
+  let isTimeUp = false;
   const unstruck = (): readonly number[] =>
     file.steps.flatMap(({ at }, index) =>
       at !== undefined && !places.has(index) && all.every(({ misses }) => misses[index] !== null) ? index : [],
@@ -119,7 +120,7 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
   const hasItsBug = ({ attempt }: FileRun): boolean =>
     attempt.violations?.some((one) => isRecorded(file, one)) === true;
   const judge = (doubts: readonly Reason[] = []): CommandEvidence & CommandVerdict => {
-    const { wanted, evidence: sum } = fileEvidence(file, counting, needed());
+    const { wanted, evidence: sum } = fileEvidence(file, counting, needed(), isTimeUp);
     const { complaint, complaintId } = all.find((run) => run.evidence.complaint !== null)?.evidence ?? sum;
     const evidence = { ...sum, complaint, complaintId };
     const own = all.some(hasItsBug) ? [{ standing: 'new' } as const] : [];
@@ -191,6 +192,7 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
     }
   }
 
+  isTimeUp = lab.isTimeUp && !isDone();
   const ofPlaces = [...places].map(
     ([index, local]) => `In this build, step ${index + 1} waited at ${local.map((text) => `"${text}"`).join(' or ')}.`,
   );
@@ -222,6 +224,7 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
     const isIdle = (index: number): boolean =>
       reason.kind === 'missing' &&
       reason.proof.excuses.length === 0 &&
+      judged.reasonId !== 'unfinishedRetest' &&
       [partSubject, effectSubject].some((subject) => subject(stepWords(file, index)) === reason.proof.subject) &&
       counting.some(({ misses }) => misses[index] !== null);
     const index = [...file.steps.keys()].find(isIdle);
