@@ -26,7 +26,7 @@ export function totalQueueAnomaly({ key, operations, details }: NamedHistory): A
   if (enqueue !== undefined) {
     // Without a drain, the element may still be in the queue.
     const isDrained = succeeded(operations, 'drain').some((drain) => precedes(enqueue, drain));
-    return isDrained ? lostElement(enqueue, name, lost.length) : null;
+    return isDrained ? lostElement(enqueue, name, lost.length, unknownDequeues(operations)) : null;
   }
   const [element] = itemsOf(details['unexpected']);
   const taker = operations.find(
@@ -70,13 +70,9 @@ export function fifoAnomaly(history: NamedHistory): Anomaly | null {
     const missing = unique.filter(
       (enqueue) => end && precedes(enqueue, end) && deliveriesOf.get(enqueue)?.length === 0,
     );
-    const unknown = operations.filter(({ f, type }) => f === 'dequeue' && type === 'info').length;
+    const unknown = unknownDequeues(operations);
     if (missing[0] === undefined || missing.length <= unknown) return null;
-    if (unknown === 0) return lostElement(missing[0], name, missing.length);
-    return named(
-      'Lost write',
-      `: ${missing.length} acknowledged elements never came out of ${name}, and dequeues with an unknown outcome explain at most ${unknown}.`,
-    );
+    return lostElement(missing[0], name, missing.length, unknown);
   };
   const skipping = (dequeue: Operation): Anomaly | null => {
     const [source, ...others] = isEmpty(dequeue) ? [dequeue] : sourcesOf(dequeue.output);
@@ -100,7 +96,17 @@ export function fifoAnomaly(history: NamedHistory): Anomaly | null {
   return firstNamed(history, dequeues, invented) ?? lost() ?? firstNamed(history, dequeues, skipping);
 }
 
-function lostElement(enqueue: Operation, name: string, count: number): Anomaly {
+function unknownDequeues(operations: readonly Operation[]): number {
+  return operations.filter(({ f, type }) => f === 'dequeue' && type === 'info').length;
+}
+
+/** `unknown` dequeues may have taken any of the `count` elements, so then none is named. */
+function lostElement(enqueue: Operation, name: string, count: number, unknown: number): Anomaly {
+  if (unknown > 0)
+    return named(
+      'Lost write',
+      `: ${count} acknowledged elements never came out of ${name}, and dequeues with an unknown outcome explain at most ${unknown}.`,
+    );
   const all = count === 1 ? '' : ` (${count} elements are lost)`;
   return named(
     'Lost write',

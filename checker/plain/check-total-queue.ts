@@ -1,4 +1,4 @@
-import { itemsOf } from '#foundation';
+import { counted, itemsOf } from '#foundation';
 import type { OperationTable } from '../history/operation-table.ts';
 import { anyValue, knownOperations, returningList, type Vocabulary } from './known-operations.ts';
 import { countsOf, type PlainResult } from './plain-result.ts';
@@ -25,7 +25,7 @@ export type TotalQueueResult = PlainResult<{
  * `drain`, which returns a list. A dequeue of null or `empty` found nothing, unless that was enqueued. Two things are errors: an acknowledged element that never came out (lost), and an
  * element whose enqueue failed or is missing (unexpected). Elements that came out too often (duplicated) or whose enqueue crashed
  * (recovered) are only reported. A crashed drain may have taken any element, so nothing counts as lost and the verdict
- * is `unknown`, as in Jepsen. Linear.
+ * is `unknown`, as in Jepsen. A crashed dequeue may have taken one, so the same holds unless more are missing than those explain. Linear.
  */
 export function checkTotalQueue(table: OperationTable): TotalQueueResult {
   const operations = knownOperations(table, vocabulary);
@@ -43,13 +43,20 @@ export function checkTotalQueue(table: OperationTable): TotalQueueResult {
   const attemptsOf = (name: string): number => attempts.get(name) ?? 0;
   const ok = times(dequeued, (name, count) => Math.min(count, attemptsOf(name)));
   const hasCrashedDrain = operations.some(({ f, type }) => f === 'drain' && type === 'info');
-  const lost = hasCrashedDrain ? [] : times(acknowledged, (name, count) => count - (dequeued.get(name) ?? 0));
+  const crashedDequeues = operations.filter(({ f, type }) => f === 'dequeue' && type === 'info').length;
+  const missing = times(acknowledged, (name, count) => count - (dequeued.get(name) ?? 0));
+  const doubt = hasCrashedDrain
+    ? 'A drain crashed, so the elements that it took are unknown.'
+    : doubtAbout(missing.length, crashedDequeues);
+  const lost = doubt === null ? missing : [];
   const unexpected = times(dequeued, (name, count) => (attempts.has(name) ? 0 : count));
   const duplicated = times(dequeued, (name, count) => (attempts.has(name) ? count - attemptsOf(name) : 0));
   const recovered = times(dequeued, (name, count) => Math.min(count, attemptsOf(name)) - (acknowledged.get(name) ?? 0));
   return {
-    kind: lost.length + unexpected.length > 0 ? 'invalid' : hasCrashedDrain || ok.length === 0 ? 'unknown' : 'valid',
-    ...(hasCrashedDrain && { error: 'A drain crashed, so the elements that it took are unknown.' }),
+    kind: lost.length + unexpected.length > 0 ? 'invalid' : doubt !== null || ok.length === 0 ? 'unknown' : 'valid',
+    ...(doubt !== null && { error: doubt }),
+    ...(lost.length > 0 &&
+      crashedDequeues > 0 && { note: `Dequeues with an unknown outcome explain at most ${crashedDequeues} of them.` }),
     attemptCount: enqueues.length,
     acknowledgedCount: enqueues.filter(({ type }) => type === 'ok').length,
     okCount: ok.length,
@@ -62,6 +69,12 @@ export function checkTotalQueue(table: OperationTable): TotalQueueResult {
     duplicated,
     recovered,
   };
+}
+
+/** Null: no element is missing, or the crashed dequeues cannot have taken them all. */
+function doubtAbout(missing: number, crashedDequeues: number): string | null {
+  if (missing === 0 || missing > crashedDequeues) return null;
+  return `${counted(missing, 'element')} never came out, which ${counted(crashedDequeues, 'dequeue')} with an unknown outcome may explain. Let the client acknowledge or delete an element only after it has reported it.`;
 }
 
 /** Each element of a multiset, repeated `count` times. */

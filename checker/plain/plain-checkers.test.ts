@@ -128,6 +128,16 @@ test('a queue with a crashed drain is unknown, unless a dequeued element was nev
   expect(checkTotalQueue(history(['enqueue', 1], ['drain', null, null, 'fail'])).kind).toBe('invalid');
 });
 
+test.each([
+  [[1, 2, 3], 'valid', []],
+  [[1, 3], 'unknown', []],
+  [[3], 'invalid', [1, 2]],
+])('a crashed dequeue explains one missing element: a drain of %j is %s', (drained, kind, lost) => {
+  const enqueues = [1, 2, 3].map((element): Done => ['enqueue', element]);
+  const table = history(...enqueues, ['dequeue', null, null, 'info'], ['drain', null, drained]);
+  expect(checkTotalQueue(table)).toMatchObject({ kind, lost });
+});
+
 test('a queue must not lose acknowledged elements or invent new ones', () => {
   const result = checkTotalQueue(
     history(

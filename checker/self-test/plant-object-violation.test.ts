@@ -32,6 +32,16 @@ const lock = history([0, 1, 2].flatMap((process) => [...done(process, 'acquire')
 describe.each<readonly [string, readonly Op[], (ops: readonly Op[], choose: Choice) => Planting]>([
   ['set-full', set, plantLostElement],
   ['total-queue', queue, plantLostMessage],
+  [
+    'total-queue',
+    history([
+      ...done(0, 'enqueue', 1),
+      [1, 'invoke', 'dequeue'],
+      [1, 'info', 'dequeue'],
+      ...done(0, 'drain', null, [1]),
+    ]),
+    plantLostMessage,
+  ],
   ['mutex', lock, plantSecondHolder],
 ])('a violation of a %s', (model, ops, plant) => {
   const judged = (lines: readonly Op[]): string => checkHistory(tableOfOps(lines), { model }).kind;

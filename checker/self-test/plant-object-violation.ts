@@ -32,7 +32,7 @@ export function plantLostElement(ops: readonly Op[], choose: Choice): Planting {
 }
 
 /**
- * Copies a queue history so that an acknowledged element never comes out. A checker that accepts the result is broken.
+ * Copies a queue history so that an acknowledged element never comes out, and no crashed dequeue can have taken it. A checker that accepts the result is broken.
  */
 export function plantLostMessage(ops: readonly Op[], choose: Choice): Planting {
   const enqueued = ops.filter(({ f, type }) => f === 'enqueue' && type === 'ok');
@@ -43,7 +43,8 @@ export function plantLostMessage(ops: readonly Op[], choose: Choice): Planting {
       ({ f, type, value }) => f === 'dequeue' && type === 'ok' && value === enqueue.value,
     );
     if (drains.length + dequeues.length === 0) continue;
-    const changedIndices = [...drains, ...dequeues].map(({ index }) => index);
+    const crashed = ofQueue.filter(({ f, type }) => f === 'dequeue' && type === 'info');
+    const changedIndices = [...drains, ...dequeues, ...crashed].map(({ index }) => index);
     return {
       kind: 'planted',
       // A dequeue that failed took nothing out.

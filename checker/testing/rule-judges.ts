@@ -151,7 +151,7 @@ const totalQueue: ModelJudge<readonly unknown[]> = {
     ['dequeue', null],
   ],
   last: ['drain', null],
-  // As in Jepsen, an element is lost even if it may still be in the queue, or if a crashed dequeue may have taken it.
+  // As in Jepsen, an element is lost even if it may still be in the queue.
   presumes: (calls) =>
     done(calls, 'drain').some((drain) => calls.every((call) => call === drain || call.end < drain.start)),
   perform: (items, { f, input }) =>
@@ -162,7 +162,8 @@ const totalQueue: ModelJudge<readonly unknown[]> = {
     for (const element of taken) if (due.includes(element)) due.splice(due.indexOf(element), 1);
     return (
       taken.every((element) => calls.some(({ input, type }) => input === element && type !== 'fail')) &&
-      (due.length === 0 || calls.some(({ f, type }) => f === 'drain' && type === 'info'))
+      (due.length <= calls.filter(({ f, type }) => f === 'dequeue' && type === 'info').length ||
+        calls.some(({ f, type }) => f === 'drain' && type === 'info'))
     );
   },
   padding: (fresh) => [
