@@ -100,6 +100,8 @@ export type SystemDefinition = DefinitionData &
     sendsOnlyRequests?: boolean;
     /** @internal Whether `notLeader` has a text or is empty, which turns its default off. */
     declaresFollowers?: boolean;
+    /** @internal As in `System`. */
+    lacksCreate?: () => boolean;
     /** @internal What the HTTP clients of a YAML definition share: the nodes to which they may go on, and idle connections. */
     routes?: HttpRoutes;
     /** @internal The key `speaks` of a YAML definition. */

@@ -173,6 +173,8 @@ export interface System extends NodesInRoles {
   readonly roleSteps?: ReadonlyMap<string, FirstSteps>;
   /** Called once with the first node, when all nodes are ready for the first time. */
   prepare?(at: NodeAddress, signal?: AbortSignal): Promise<void>;
+  /** @internal Whether `prepare` has found that its clients cannot send a `cas` that expects null (default: they can). */
+  lacksCreate?: (() => boolean) | undefined;
   /** @internal Replaces `prepare` in a start that only asks the nodes for their settings. The answer is plain data. */
   askSettings?(at: NodeAddress, signal?: AbortSignal): Promise<unknown>;
   /** The error for a node whose first start failed (default: NODE_NOT_READY, a failure of the harness). */

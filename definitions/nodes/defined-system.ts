@@ -108,6 +108,7 @@ export function definedSystem(given: DefinedSystemParts): System {
     ...(parts.portOf !== undefined && { portOf: parts.portOf }),
     ...definedClaims(definition, parts, secrets),
     ...startUp(state),
+    lacksCreate: definition.lacksCreate,
     askSettings: async (first, removed) =>
       definition.askSettings?.({ ...state.at(first), ...(removed && { removed }) }),
     ...probesAndClients(state),

@@ -303,6 +303,15 @@ describe('a write that sends a version', () => {
     ['ignores versions', { ignores: 'PUT' }, [1, [1, 2], [1, 3]], 'ok ok ok'],
     ['hashes values', { isHashed: true }, [1, [1, 2], [1, 3], 1, [1, 4]], 'ok ok rejected ok ok'],
     ['may take every first write', { ignores: 'PUT' }, [[null, 1], 2, [null, 3]], 'rejected ok rejected'],
+    [
+      'creates only missing keys',
+      {},
+      [
+        [null, 1],
+        [null, 2],
+      ],
+      'ok rejected',
+    ],
     ['may take a repetition', { ignores: 'PUT' }, [1, 2, [1, 2]], 'ok ok rejected'],
     ['refuses with an unknown status', { refusal: [400, ''] }, [1, [1, 2], [1, 3]], 'ok ok rejected'],
     ['drops such a write in silence', { refusal: [200, { ok: true }] }, [1, [1, 2], [1, 3]], 'ok ok ok'],
@@ -317,6 +326,34 @@ describe('a write that sends a version', () => {
   ])('takes turns with "cas", on a server that ignores the version of %s', async (ignores, expected) => {
     const yaml = `${ofWrite}  cas: POST /kv/{key}?rev={version} {to}\n`;
     expect(await outcomes(yaml, versioned({ ignores }), [1, 2, [1, 3], [1, 4]])).toBe(expected);
+  });
+
+  const withCas = (query: string): string => `${ofWrite}  cas: POST /kv/{key}?${query} {to}\n`;
+
+  test.each([
+    ['rev={version:0}', undefined, 'ok rejected'],
+    ['rev={version:0}', 'POST', 'ok ok'],
+    ['rev=0&from={from}', 'POST', 'ok ok'],
+  ])(
+    'a cas with %s is sent for a missing key, to a server that ignores the version of %s',
+    async (query, ignores, expected) => {
+      const node = versioned(ignores === undefined ? {} : { ignores });
+      const { perform, seen } = await cluster(withCas(query), node);
+      const first = await perform('cas', [null, 1]);
+      const second = await perform('cas', [null, 2]);
+      expect([`${first.kind} ${second.kind}`, seen.at(-1)]).toEqual([expected, 'n1 POST']);
+    },
+  );
+
+  test.each<[string, Habits, boolean]>([
+    [ofWrite, {}, false],
+    [ofWrite, { ignores: 'PUT' }, true],
+    [withCas('rev={version}'), { ignores: 'POST' }, true],
+    [withCas('rev={version:0}'), { ignores: 'POST' }, false],
+  ])('the run learns whether a cas may expect null: %#', async (yaml, habits, lacksCreate) => {
+    const { system, prepare } = await cluster(yaml, versioned(habits));
+    await prepare();
+    expect(system.lacksCreate?.()).toBe(lacksCreate);
   });
 
   test('a refusal that would count as a success is found before the run', async () => {

@@ -26,7 +26,7 @@ import { isMissing, missingAdvice, wordingOf } from './missing-answer.ts';
 import { ReadVersions } from './read-versions.ts';
 import { contentType, type RequestLine } from './request-line.ts';
 import { filled, type Placeholders } from './template.ts';
-import type { VersionedWrite } from './versioned-write.ts';
+import type { VersionedCas, VersionedWrite } from './versioned-write.ts';
 
 /** The requests of a register, and how their answers are read. */
 export type HttpRequests = Readonly<{
@@ -40,6 +40,8 @@ export type HttpRequests = Readonly<{
   version: AnswerPart | null;
   /** Null or absent: a write sends no version. */
   versioned?: VersionedWrite | null;
+  /** Null or absent: `cas` sends no version. */
+  versionedCas?: VersionedCas | null;
   /** The part of answers with a revision; null or absent: there is none. */
   revision?: AnswerPart | null;
   /** Present in the sessions of the key `operations`, by name. */
@@ -64,6 +66,8 @@ export type HttpCluster = {
   usualTraits: ReadonlySet<string> | null;
   /** Whether the refusal of an old version counts as an unknown outcome, so that clients send none on purpose (default: false). */
   refusesUnclearly?: boolean;
+  /** Whether no request creates a key only if it is missing, so that no `cas` may expect null (default: false). */
+  lacksCreate?: boolean;
 };
 
 export type HttpSessionParts = Readonly<{
@@ -99,7 +103,7 @@ export class HttpSession implements WitnessedSession {
   readonly #values: Placeholders;
   readonly #sender: HttpSender;
   readonly #versions = new ReadVersions();
-  #casCount = 0;
+  #isTurnOfWrite = false;
   /** What the last answer to a write has meant besides its status, for the receipt. */
   #meaning: 'false' | 'missing' | 'accepted' | 'conflict' | null = null;
   #isOwnRead = false;
@@ -127,6 +131,11 @@ export class HttpSession implements WitnessedSession {
   /** Whether the latest request got an answer. */
   get wasAnswered(): boolean {
     return (this.#sender.sent.at(-1)?.delivery.status ?? null) !== null;
+  }
+
+  /** Whether a read has given a version for `key` while that had no value. */
+  hasVersionOfMissing(key: string): boolean {
+    return this.#versions.of(key, null) !== null;
   }
 
   get hasRevisions(): boolean {
@@ -295,8 +304,7 @@ export class HttpSession implements WitnessedSession {
   async #writeAt(version: string | null, { first, names }: VersionedWrite, values: Settings): Promise<void> {
     const { write, notLeader } = this.#parts.register;
     const line = version === null ? first : write;
-    const versions = version === null ? [] : names.map((name) => [name, version]);
-    const answer = await this.#send(line, { ...values, ...Object.fromEntries(versions) }, 'write');
+    const answer = await this.#send(line, { ...values, ...versionValues(names, version) }, 'write');
     const isFalse = answer.status === 200 && line.part === null && valueOf(answer, line) === false;
     if (!isFalse && (!conflicts.includes(answer.status) || isOfFollower(answer, notLeader)))
       return this.#confirm(answer, line);
@@ -306,20 +314,25 @@ export class HttpSession implements WitnessedSession {
 
   /** A write that sends a version is a compare-and-set. If the system has a `cas` too, the two requests take turns. */
   async #compareAndSet(swap: Swap): Promise<void> {
-    const { cas, versioned = null, version: part } = this.#parts.register;
+    const { cas, versioned = null, versionedCas = null } = this.#parts.register;
     const { key, requestId, from, to } = swap;
-    const version = part === null ? null : await this.#versionFor(swap);
-    const isOwnTurn = version === null || versioned === null || from === null || this.#casCount++ % 2 === 0;
     const values = { key, requestId, from: JSON.stringify(from), to: JSON.stringify(to) };
-    if (cas !== null && isOwnTurn) return this.#sendCas(cas, { ...values, ...(version !== null && { version }) });
-    if (versioned === null) throw new DefiniteFailure('there is no cas');
-    // For a server, the version of a missing key may mean that any version will do.
-    if (from === null) throw new DefiniteFailure('another value');
-    return this.#writeAt(version, versioned, { key, requestId, value: values.to });
+    if (cas === null || (versioned !== null && from !== null && this.#isTurnOfWrite)) {
+      if (versioned === null) throw new DefiniteFailure('there is no cas');
+      const version = await this.#versionFor(swap);
+      this.#isTurnOfWrite = false;
+      return this.#writeAt(version, versioned, { key, requestId, value: values.to });
+    }
+    if (versionedCas === null) return this.#sendCas(cas, values);
+    const version = await this.#versionFor(swap);
+    const line = version === null ? versionedCas.first : cas;
+    if (line === null) throw new DefiniteFailure('a missing key has no version to send');
+    return this.#sendCas(line, { ...values, ...versionValues(versionedCas.names, version) });
   }
 
   async #sendCas(cas: RequestLine, values: Settings): Promise<void> {
     const { notLeader, write, missing = null } = this.#parts.register;
+    this.#isTurnOfWrite = true;
     const answer = await this.#send(cas, values, 'write');
     if (refusals.includes(answer.status) && !isOfFollower(answer, notLeader)) {
       throw new DefiniteFailure(`another value (${answer.status})`);
@@ -335,14 +348,18 @@ export class HttpSession implements WitnessedSession {
 
   /**
    * The version with which the key had the expected value. If the key has changed since, the server has to refuse it, unless it takes the
-   * write for a repetition.
+   * write for a repetition. Null: a missing key is expected, and has none.
    */
-  async #versionFor({ key, from, to }: Swap): Promise<string> {
-    const { value } = await this.#readFirst(key);
-    const mayBeOld = from !== null && value !== to && this.#parts.cluster.refusesUnclearly !== true;
-    const version = value === from || mayBeOld ? this.#versions.of(key, from) : null;
-    if (version === null) throw new DefiniteFailure('another value');
-    return version;
+  async #versionFor({ key, from, to }: Swap): Promise<string | null> {
+    const { refusesUnclearly = false, lacksCreate = false } = this.#parts.cluster;
+    // Workloads then draw no such operation, but a plan may list one. It would replace any value.
+    if (from === null && lacksCreate) throw new DefiniteFailure('no request creates a key only if it is missing');
+    const read = await this.#readFirst(key);
+    if (read.value === from && (read.version !== null || from === null)) return read.version;
+    if (read.value === from) throw new DefiniteFailure('the answer to its read has no "version"');
+    const version = this.#versions.of(key, from);
+    if (read.value !== to && !refusesUnclearly && (version !== null || from === null)) return version;
+    throw new DefiniteFailure('another value');
   }
 
   /** The read before a write. A failure is definite, because nothing was changed yet. */
@@ -432,4 +449,8 @@ export class HttpSession implements WitnessedSession {
 
 function valueOf(answer: HttpAnswer, { part }: RequestLine): unknown {
   return valueIn(answer, part ?? wholeBody);
+}
+
+function versionValues(names: readonly string[], version: string | null): Settings {
+  return version === null ? {} : Object.fromEntries(names.map((name) => [name, version]));
 }

@@ -8,13 +8,14 @@ import type { HttpRequests, HttpSession } from './http-session.ts';
 import { missingAdvice } from './missing-answer.ts';
 import type { YamlSource } from './node-fields.ts';
 import type { RequestLine } from './request-line.ts';
+import { tryCreate } from './try-create.ts';
 import { tryLog } from './try-log.ts';
 import { tryOldVersion } from './try-old-version.ts';
 import { tryRegister } from './try-register.ts';
-import { versionNames, writeField } from './versioned-write.ts';
+import { versionedCas, versionNames, writeField } from './versioned-write.ts';
 import { leasesField, logField, partAt } from './workload-fields.ts';
 
-type ClientPart = Pick<SystemDefinition, 'ready' | 'prepare' | 'without' | 'workloads'>;
+type ClientPart = Pick<SystemDefinition, 'ready' | 'prepare' | 'lacksCreate' | 'without' | 'workloads'>;
 
 /** The HTTP clients of the bundled workloads. @throws UsageError */
 export function registerClient(source: YamlSource, { cluster, opener, parse }: HttpClient): ClientPart {
@@ -37,9 +38,13 @@ export function registerClient(source: YamlSource, { cluster, opener, parse }: H
   }
   // Polls may lag, so the revisions in their answers may go back.
   const [open, openLog] = [opener(register), opener({ ...register, revision: null })];
-  const learnRefusal = async (session: HttpSession): Promise<void> => {
+  const hasOwnCas = register.cas !== null;
+  const statesCreate = hasOwnCas && register.versionedCas?.isStated !== false;
+  const learnRefusal = async (newSession: () => HttpSession): Promise<void> => {
     cluster.refusesUnclearly = false;
-    const old = await tryOldVersion(session);
+    cluster.lacksCreate = false;
+    if (!statesCreate) cluster.lacksCreate = !(await tryCreate(newSession(), { hasOwnCas }));
+    const old = await tryOldVersion(newSession());
     cluster.refusesUnclearly = old.kind === 'unclear';
     if (old.kind !== 'misread') return;
     throw file
@@ -78,7 +83,7 @@ export function registerClient(source: YamlSource, { cluster, opener, parse }: H
             `no response had a whole number in this part. The last response was "${last?.lastAnswer}". Correct the part.`,
           );
       }
-      if (failed === null) return register.version === null || !hasCas ? undefined : learnRefusal(open(at, s));
+      if (failed === null) return register.version === null || !hasCas ? undefined : learnRefusal(() => open(at, s));
       const remedy = 'the request, or name the part of the response with "-> PART" or "-> PART == TEXT".';
       const mayBeMissing = failed.isFirst === true && last?.wasAnswered === true;
       const advice = mayBeMissing ? `${missingAdvice} Otherwise correct ${remedy}` : `Correct ${remedy}`;
@@ -92,6 +97,7 @@ export function registerClient(source: YamlSource, { cluster, opener, parse }: H
       const answer = failed.what.endsWith(last.lastAnswer) ? '' : ` The last response was "${last.lastAnswer}".`;
       throw place.error(`${failed.what}.${answer}${ofNewKey} ${advice}`);
     },
+    lacksCreate: () => cluster.lacksCreate === true,
     without: [
       ...(hasCas ? [] : ['cas']),
       ...(mayOmitZero(register.read) ? ['zero'] : []),
@@ -136,8 +142,8 @@ function readRegister(source: YamlSource, request: HttpClient['parse']): Require
     register === undefined
       ? { write: { ...(log?.send ?? leases?.lines.attach ?? read), part: null }, versioned: null }
       : writeField(source, register.write, request);
-  const ofCas = ['key', 'from', 'to', ...versionNames(source, register?.cas ?? '', at('cas'))];
-  const cas = register?.cas === undefined ? null : request(register.cas, at('cas'), ofCas);
+  const ofCas = versionNames(source, register?.cas ?? '', at('cas'));
+  const cas = register?.cas === undefined ? null : request(register.cas, at('cas'), ['key', 'from', 'to', ...ofCas]);
   if (version !== null && versioned === null && !JSON.stringify(cas).includes('{version')) {
     warnOnce(
       at('version').place,
@@ -152,6 +158,7 @@ function readRegister(source: YamlSource, request: HttpClient['parse']): Require
     log,
     leases,
     cas,
+    versionedCas: cas && versionedCas(cas, ofCas),
     version,
     revision: register?.revision === undefined ? null : partAt(at('revision'), register.revision),
   };

@@ -27,7 +27,20 @@ export function writeField(
       '{version} could be the version of the key, or the setting "version". Rename the setting, or write {version:} for the version of the key.',
     );
   }
-  return { write, versioned: { names, first: firstWrite(write, names, place) } };
+  const first = firstWrite(write, names);
+  if (first !== null) return { write, versioned: { names, first } };
+  throw place.error(
+    'a new key has no version, and this request cannot leave it out; write what it sends then, as in {version:0}.',
+  );
+}
+
+/** The same for `cas`. `first` null: it cannot leave out the version. `isStated`: the definition says what it sends for a missing key. */
+export type VersionedCas = Readonly<{ names: readonly string[]; first: RequestLine | null; isStated: boolean }>;
+
+/** Null: the request sends no version. */
+export function versionedCas(cas: RequestLine, names: readonly string[]): VersionedCas | null {
+  if (names.length === 0) return null;
+  return { names, first: firstWrite(cas, names), isStated: names.every((name) => /:./.test(name)) };
 }
 
 /** The placeholders for the version of the key in a request. @throws UsageError if nothing says where a read has it */
@@ -49,8 +62,8 @@ export function versionNames({ keys }: YamlSource, given: YamlRequest, place: Ya
   return [];
 }
 
-/** It has the text after the colon of each placeholder. Without such a text, the parameter, header or field is left out. */
-function firstWrite(write: RequestLine, names: readonly string[], place: YamlValue): RequestLine {
+/** It has the text after the colon of each placeholder. Without such a text, the parameter, header or field is left out. Null: that is impossible. */
+function firstWrite(write: RequestLine, names: readonly string[]): RequestLine | null {
   const marked = (text: string): string =>
     text.replaceAll(placeholder, (whole: string, name: string, first = '') =>
       !names.includes(name) ? whole : first === '' ? '\0' : whole.endsWith('|base64}') ? btoa(first) : first,
@@ -67,10 +80,7 @@ function firstWrite(write: RequestLine, names: readonly string[], place: YamlVal
   );
   const isForm = contentType(write.body ?? '').endsWith('urlencoded');
   const body = write.body === null ? null : (isForm ? withoutPairs : withoutFields)(marked(write.body));
-  if (`${target}${body}`.includes('\0'))
-    throw place.error(
-      'a new key has no version, and this request cannot leave it out; write what it sends then, as in {version:0}.',
-    );
+  if (`${target}${body}`.includes('\0')) return null;
   const headers = Object.entries(write.headers).map(([name, text]) => [name, marked(text)] as const);
   return { ...write, target, body, headers: Object.fromEntries(headers.filter(([, text]) => !text.includes('\0'))) };
 }

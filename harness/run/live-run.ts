@@ -66,7 +66,7 @@ export class LiveRun implements AsyncDisposable {
     const { quorums, secrets, requests } = system;
     this.stage = new RunStage({
       run,
-      plan,
+      plan: system.lacksCreate?.() === true ? { ...plan, register: { ...plan.register, expectsNull: false } } : plan,
       profile,
       workload,
       cluster,
