@@ -156,3 +156,18 @@ test('a custom fault is planned under the stored kind, and reaches the system', 
   expect(plan.schedule.steps[0]?.plan).toMatchObject({ fault: { kind: 'own', name: 'hide', nodes: ['n1'] } });
   expect(tested.open(plan).system.customFaults?.['hide']).toBe(fault);
 });
+
+test.each([
+  [true, 'register', undefined, 0.1],
+  [true, 'register', '0', 0],
+  [true, 'single-lock', undefined, 0],
+  [false, 'register', undefined, 0],
+])(
+  'with deduplicates %s, the workload %s and --resend %s, the share of resends is %d',
+  (deduplicates, name, resend, share) => {
+    const workloads = { [name]: () => ({ perform: async () => null }) };
+    const loaded = { ...database, definition: { ...database.definition, deduplicates, workloads } };
+    const asked = { seed: '7', nemesis: 'none', ...(resend !== undefined && { resend }) };
+    expect(prepareDefinedRun(name, asked, loaded).resendFraction).toBe(share);
+  },
+);

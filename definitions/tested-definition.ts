@@ -3,6 +3,7 @@ import { type FoundNode, imageIn } from '#harness/cluster';
 import { knownBugOf } from '#harness/judge';
 import {
   type AskedRun,
+  lockWorkloadIn,
   type OptionHelp,
   type RunPlan,
   type RunRequest,
@@ -253,6 +254,7 @@ function planned(
   if (definition.deduplicates === true && Number.parseFloat(given.resend ?? '0') > 0) {
     refuseWithLocks('--resend', given.workload ?? '', 'each attempt has its own session, and a lock belongs to one');
   }
+  const mayResend = can.has('deduplication') && lockWorkloadIn(given.workload ?? '') === undefined;
   const custom = Object.keys(customWorkloadsOf(definition));
   const system: PlannedDefinition = {
     name,
@@ -309,7 +311,7 @@ function planned(
     own: { system },
     defaults: {
       ...pace,
-      resend: '0',
+      ...(!mayResend && { resend: '0' }),
       ...(changeTo !== null && rollingDefaults(given)),
       ...(isVirtual && { startDate: startDateFor(certificatesOf(Object.values(set))) }),
     },

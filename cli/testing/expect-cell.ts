@@ -76,7 +76,20 @@ export async function expectCell({ row, column, command, isBroken }: Cell, seed:
       'sim',
     ];
     const pace = options.includes('--when') ? [] : ['--nemesis-interval', '4'];
-    const plan = [...system, '--nemesis', nemesis, ...pace, '--rate', '30', '--seed', String(seed), ...options];
+    // The store keeps its request ids only in memory.
+    const resend = options.includes('--resend') ? [] : ['--resend', '0'];
+    const plan = [
+      ...system,
+      '--nemesis',
+      nemesis,
+      ...pace,
+      ...resend,
+      '--rate',
+      '30',
+      '--seed',
+      String(seed),
+      ...options,
+    ];
     const failed = row.mayFail === true && bug.startsWith('refuses') ? [1, 2] : [1];
     const expected = isBroken ? failed : [0];
     if (command === 'hunt')

@@ -23,7 +23,7 @@ export { faultObstacle, noDataFolder, worksOnlySimulated } from './fault-obstacl
 export { heldFunctions, holdsText, withPortableHolds } from './held-functions.ts';
 export { usualAbsences } from './plan-failover.ts';
 export { checkPort, planFaults } from './plan-faults.ts';
-export { refuseWithLocks } from './plan-workload.ts';
+export { lockWorkloadIn, refuseWithLocks } from './plan-workload.ts';
 export { prepareRun } from './prepare-run.ts';
 export { presets } from './presets.ts';
 export { askedRate, type RunRequest, runOptions } from './run-options.ts';

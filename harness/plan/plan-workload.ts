@@ -25,8 +25,13 @@ export function workloadNamed(text: string, system: SystemPlan<unknown>): RunPla
 
 /** @throws UsageError if a client of `workload` holds locks, which `option` would break for the reason `why` */
 export function refuseWithLocks(option: string, workload: string, why: string): void {
-  const name = workload.split(',').find((part) => bundledWorkload(part)?.holdsLocks === true);
+  const name = lockWorkloadIn(workload);
   if (name !== undefined) throw new UsageError(`${option} does not work with the workload ${name}: ${why}.`);
+}
+
+/** The first of the workloads, with commas between them, whose clients hold locks. */
+export function lockWorkloadIn(workload: string): string | undefined {
+  return workload.split(',').find((part) => bundledWorkload(part)?.holdsLocks === true);
 }
 
 /** The consistency model for transactions: the requested one, or else the one that the system promises. @throws UsageError */

@@ -113,3 +113,23 @@ test('a rejection with a receipt counts only if no other attempt can have had an
   expect(await outcomeWith(notSent)).toEqual(rejected);
   expect(await outcomeWith(ok, 1000)).toEqual(rejected);
 });
+
+test.each([
+  ['an update that has succeeded', 'write', 'ok', false, [0, 1000]],
+  ['no update that has failed', 'write', 'rejected', false, [0]],
+  ['no read', 'read', 'ok', false, [0]],
+  ['nothing after its end', 'write', 'ok', true, [0]],
+] as const)('a client with receipts later repeats %s', async (_, access, kind, isClosed, timesMs) => {
+  const receipt = { node: 'n1', isPassedOn: false, answers: [] };
+  const completion: Completion = kind === 'ok' ? { ...ok, receipt } : { kind, error: 'busy', receipt };
+  const { client, clock, sent } = clientOf({ n1: { afterMs: 1, completion } });
+  await client.perform(
+    { ...op, workload: 'register', rules: { access, records: 'request' } },
+    [n1, { ...n1, afterMs: 1000 }],
+    5000,
+  );
+  expect(clock.nowNs()).toBe(1e6);
+  if (isClosed) await client[Symbol.asyncDispose]();
+  await clock.sleep(2000);
+  expect(sent.map(({ atMs }) => atMs)).toEqual(timesMs);
+});

@@ -23,6 +23,8 @@ export class ProcessClient implements AsyncDisposable {
   readonly #endpoints = new Map<string, Endpoint>();
   /** The sequence numbers of the open operations, ascending. */
   readonly #open = new Set<number>();
+  /** They end the waits of delayed attempts. */
+  readonly #delayed = new Set<AbortController>();
   #sequence = 0;
   #isClosed = false;
 
@@ -31,7 +33,7 @@ export class ProcessClient implements AsyncDisposable {
   }
 
   /**
-   * Makes the planned attempts and returns the first definite answer. No attempt begins after it. Without a definite answer
+   * Makes the planned attempts and returns the first definite answer. After it, only an update with a receipt is sent again. Without a definite answer
    * the operation is indefinite, and `sent` if any attempt was sent. A rejection with a receipt only says that its own attempt had no
    * effect, so it counts when no other attempt can have one. `nextNode`: the node to try after a failed one, while
    * no node accepts the operation (default: none).
@@ -58,6 +60,7 @@ export class ProcessClient implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#isClosed = true;
+    for (const wait of this.#delayed) wait.abort();
     await Promise.all([...this.#endpoints.values()].map((endpoint) => endpoint[Symbol.asyncDispose]()));
   }
 
@@ -91,11 +94,14 @@ export class ProcessClient implements AsyncDisposable {
     // Only a delayed attempt needs a signal, and signals are expensive.
     const answered = attempts.some(({ afterMs }) => afterMs > 0) ? new AbortController() : undefined;
     const undecided: Completion[] = [];
+    let sendsCopy = false;
     for (const planned of attempts) {
-      this.#send(request, planned, timeoutMs, answered?.signal)
+      this.#send(request, planned, timeoutMs, answered)
         .then((given) => {
           const completion = planned.node === attempts[0]?.node ? given : passedOn(given, planned.node);
           const { kind, receipt } = completion;
+          // A copy right beside an update can hardly be seen. A later one undoes what came between, unless the system knows its id.
+          if (kind === 'ok' && receipt !== undefined && request.operation.isReadOnly === false) sendsCopy = true;
           if (kind === 'ok' || (kind === 'rejected' && receipt === undefined)) answer.resolve(completion);
           else undecided.push(completion);
           if (kind === 'rejected' && receipt !== undefined) answered?.abort();
@@ -104,7 +110,7 @@ export class ProcessClient implements AsyncDisposable {
         .catch(answer.reject);
     }
     return answer.promise.finally(() => {
-      answered?.abort();
+      if (!sendsCopy) answered?.abort();
       end?.();
     });
   }
@@ -113,13 +119,16 @@ export class ProcessClient implements AsyncDisposable {
     request: Request,
     { node, afterMs }: PlannedAttempt,
     timeoutMs: number,
-    answered: AbortSignal | undefined,
+    answered: AbortController | undefined,
   ): Promise<Completion> {
-    if (afterMs > 0) {
+    if (afterMs > 0 && answered !== undefined) {
+      this.#delayed.add(answered);
       try {
-        await this.#options.clock.sleep(afterMs, answered);
+        await this.#options.clock.sleep(afterMs, answered.signal);
       } catch {
         return { kind: 'indefinite', error: 'answered before it was sent again', sent: false };
+      } finally {
+        this.#delayed.delete(answered);
       }
     }
     const { client, sequence, operation } = request;
