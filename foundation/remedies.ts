@@ -33,6 +33,8 @@ export const remedies = {
     unreadState: 'Find out why the reads after that fault failed, or raise `--nemesis-interval`.',
     missingFinalReads:
       'Some node did not serve reads at the end. Read its log in `nodes/`. A follower needs `notLeader`.',
+    unansweredFinalReads:
+      'Some node did not respond at the end. Read its log in `nodes/`. If it is only slow, raise `--op-timeout` or `recoverySeconds`.',
     cancelled: 'Run it again, and let it end by itself.',
     endedEarly: 'To see what follows, repeat it without `--end-at violation`.',
     fewTransactions: 'Too few transactions succeeded. Raise `--time-limit`, or use milder faults.',

@@ -32,6 +32,8 @@ export const timeouts = {
 } as const;
 
 const afterRecoveryMs = 10_000;
+/** A final read that times out, as on a connection from before a fault, has time for another attempt. */
+const finalAttemptsMin = 2;
 
 export type Timeouts = Readonly<Record<keyof typeof timeouts.whole, number>>;
 
@@ -48,6 +50,10 @@ export function timeoutsOf(execution: RunExecution): Timeouts {
     ...timeouts.whole,
     readyMs: Math.max(readyMs, startMs) + clockWaitMs,
     // Only the final reads may show that a node is silent, so they outlast the wait for the recovery.
-    finalReadsMs: Math.max(finalReadsMs, (times?.recovery.waitMs ?? 0) + afterRecoveryMs),
+    finalReadsMs: Math.max(
+      finalReadsMs,
+      (times?.recovery.waitMs ?? 0) + afterRecoveryMs,
+      finalAttemptsMin * execution.plan.opTimeoutMs,
+    ),
   };
 }

@@ -127,10 +127,15 @@ export const progressRows: readonly VerdictRow[] = [
   {
     rule: 'missingFinalReads',
     verdict: 'unknown',
-    find: ({ final }) => {
+    find: ({ final, isInterrupted }) => {
       if (final === null) return [{ sentence: 'the run ended before the final reads', reasonId: 'cancelled' }];
+      if (final.ok >= final.wanted) return [];
       const sentence = `${few(final.ok)} of ${final.wanted} final reads succeeded`;
-      return final.ok < final.wanted ? [{ sentence, isComplaint: true }] : [];
+      // Such a run has no time to repeat a read that has timed out.
+      if (isInterrupted) return [{ sentence, reasonId: 'cancelled' }];
+      return [
+        { sentence, isComplaint: true, ...(final.areUnanswered === true && { reasonId: 'unansweredFinalReads' }) },
+      ];
     },
   },
   {

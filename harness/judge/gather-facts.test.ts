@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { reasonIdOf, ruleOf } from './rules.ts';
+import { factsOfAGoodRun } from './testing/facts-of-a-good-run.ts';
+import { factsOfHistory } from './testing/facts-of-history.ts';
+import { type TimedCall, timedHistory } from './testing/timed-history.ts';
+import { findings } from './verdict-table.ts';
+
+test.each([
+  ['timeout', false, 'unansweredFinalReads', true],
+  ['answer', false, 'missingFinalReads', true],
+  ['timeout', true, 'cancelled', false],
+] as const)(
+  'a final read that ends in a %s, in a run that is interrupted: %s',
+  (errorKind, isInterrupted, ...expected) => {
+    const read: TimedCall = { at: 5, f: 'read', key: 'r0', final: true };
+    const ops = timedHistory([read, { ...read, node: 'n2', type: 'fail', errorKind }], []);
+    const { final } = factsOfHistory(ops, 'register', { final: { wanted: 2, waitedMs: 5000 } });
+    const found = findings(factsOfAGoodRun({ final, isInterrupted })).find(
+      (one) => ruleOf(one).id === 'missingFinalReads',
+    );
+    expect([reasonIdOf(found), found?.isComplaint === true]).toEqual(expected);
+  },
+);
