@@ -21,3 +21,27 @@ test.each([
     expect([reasonIdOf(found), found?.isComplaint === true]).toEqual(expected);
   },
 );
+
+const attach: TimedCall = { at: 6, f: 'attach' };
+const held: TimedCall = { at: 6, f: 'read' };
+const renewed: readonly TimedCall[] = [
+  { at: 3, f: 'renew' },
+  { ...held, at: 3 },
+];
+
+test.each<[string, readonly TimedCall[], number]>([
+  ['that was not drawn is made up for later', [...renewed, held, attach], 0],
+  ['that has failed is not', [...renewed, { ...attach, at: 3, type: 'info' }, held, attach], 1],
+  ['that never follows is missing', [...renewed, held], 2],
+])('after a heal, a write %s', (_, calls, count) => {
+  const ops = timedHistory(
+    [...calls, { ...held, at: 7 }],
+    [
+      [1, 2],
+      [4, 5],
+    ],
+  );
+  const { windows } = factsOfHistory(ops, 'leases');
+  const found = findings(factsOfAGoodRun({ windows })).filter((one) => ruleOf(one).id === 'noProgressAfterHeal');
+  expect(found).toHaveLength(count);
+});

@@ -55,6 +55,12 @@ export function isRecoveryCut(window: WindowFacts, { times, windows }: RunFacts)
   return next !== undefined && times?.recovery.isStated === true && next.startMs - window.endMs < times.recovery.ms;
 }
 
+/** Whether the clients drew no read or no write after the heal of this window, and both succeeded after a later one. */
+export function isShownLater(window: WindowFacts, { windows, hasReads }: RunFacts): boolean {
+  const later = windows.slice(windows.indexOf(window) + 1);
+  return window.isUntriedAfterHeal === true && later.some(({ afterHeal }) => isEach(afterHeal, hasReads));
+}
+
 export function isNothing({ reads, writes, upkeep = 0 }: Successes): boolean {
   return reads + writes + upkeep === 0;
 }

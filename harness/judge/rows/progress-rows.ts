@@ -6,6 +6,7 @@ import {
   isEffective,
   isNothing,
   isRecoveryCut,
+  isShownLater,
   leavesQuorum,
   windowName,
 } from '../window-outcomes.ts';
@@ -83,6 +84,7 @@ export const progressRows: readonly VerdictRow[] = [
         windows
           .filter((window) => !isRecoveryCut(window, facts))
           .filter(({ outcome, afterHeal }) => outcome !== 'no-target' && !isEach(afterHeal, hasReads))
+          .filter((window) => !isShownLater(window, facts))
           // An interrupted run stops its workload in the middle of a window.
           .filter((window) => !(isInterrupted && window === windows.at(-1)))
           .map((window) => {
