@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { nemesisEvent } from './fault-windows.ts';
 import { reasonIdOf, ruleOf } from './rules.ts';
 import { factsOfAGoodRun } from './testing/facts-of-a-good-run.ts';
 import { factsOfHistory } from './testing/facts-of-history.ts';
@@ -44,4 +45,14 @@ test.each<[string, readonly TimedCall[], number]>([
   const { windows } = factsOfHistory(ops, 'leases');
   const found = findings(factsOfAGoodRun({ windows })).filter((one) => ruleOf(one).id === 'noProgressAfterHeal');
   expect(found).toHaveLength(count);
+});
+
+test('a window counts the operations since its injection, and only those since its proof show progress', () => {
+  const ops = timedHistory([{ at: 2, f: 'write', value: 1 }], [[1, 9]])
+    .map((op) => (nemesisEvent(op)?.phase === 'probe' ? { ...op, timeNs: 3e9 } : op))
+    .toSorted((one, other) => one.timeNs - other.timeNs)
+    .map((op, index) => ({ ...op, index }));
+  const { windows } = factsOfHistory(ops, 'register');
+  expect(windows).toMatchObject([{ counts: { ok: 1 }, during: { writes: 0 } }]);
+  expect(findings(factsOfAGoodRun({ windows }))[0]?.sentence).toMatch(/except 1 that began before a fault was proved/);
 });

@@ -126,4 +126,5 @@ export {
 } from './verdict/verdict-of.ts';
 export type { RuleResult } from './verdict-table.ts';
 export { isEffective } from './window-outcomes.ts';
+export { windowStartMs } from './window-start.ts';
 export { type RunWorkload, readsBack, workloadOf, workloadOfRun } from './workloads.ts';

@@ -1,5 +1,7 @@
 import { digestProblems } from '#checker';
+import { sum } from '#foundation';
 import { faultKindText } from '../fault-kind-text.ts';
+import type { WindowFacts } from '../run-facts.ts';
 import {
   isDemanding,
   isEach,
@@ -30,7 +32,7 @@ export const progressRows: readonly VerdictRow[] = [
         .filter((window) => isDemanding(window, facts) && isNothing(window.during))
         .map(
           (window) =>
-            `no operation succeeded during ${windowName(window)}, although enough nodes were alive and connected for ${facts.system.quorumText}`,
+            `no operation succeeded during ${windowName(window)}, although enough nodes were alive and connected for ${facts.system.quorumText}${beforeProof([window])}`,
         ),
   },
   {
@@ -48,7 +50,7 @@ export const progressRows: readonly VerdictRow[] = [
           ? ''
           : ` and window${more.length === 1 ? '' : 's'} ${more.map(({ number }) => number).join(', ')}`;
       return [
-        `no operation succeeded during ${windowName(first)}${others}, which is expected: too few nodes were left for ${system.quorumText}`,
+        `no operation succeeded during ${windowName(first)}${others}, which is expected: too few nodes were left for ${system.quorumText}${beforeProof([first, ...more])}`,
       ];
     },
   },
@@ -155,4 +157,10 @@ export const progressRows: readonly VerdictRow[] = [
 
 function few(count: number): string {
   return count === 0 ? 'none' : `only ${count}`;
+}
+
+/** The rows of windows without a success since their proof may still count some since their injection. */
+function beforeProof(windows: readonly WindowFacts[]): string {
+  const count = sum(windows.map(({ injectedMs, startMs, counts }) => (injectedMs < startMs ? counts.ok : 0)));
+  return count === 0 ? '' : ` (except ${count} that began before a fault was proved)`;
 }

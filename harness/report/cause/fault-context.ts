@@ -1,7 +1,6 @@
 import { counted } from '#foundation';
-import { type AddedFacts, purposeWords, type WindowFacts } from '#harness/judge';
+import { type AddedFacts, purposeWords, type WindowFacts, windowStartMs } from '#harness/judge';
 import { faultWords } from '../page/fault-words.ts';
-import { windowStartMs } from '../window-start.ts';
 import type { Moment, Span } from './moment.ts';
 
 /** The faults that were in force during a moment, or during one of its operations. If there were none, the last one before it. */

@@ -1,9 +1,8 @@
 import { type Op, type Operation, pairOps } from '#checker';
 import { counted } from '#foundation';
-import { faultWindows, purposeWords, type RunFacts, type WindowFacts } from '#harness/judge';
+import { faultWindows, purposeWords, type RunFacts, type WindowFacts, windowStartMs } from '#harness/judge';
 import type { LeaderSpan } from '#harness/stored';
 import { faultWords } from '../page/fault-words.ts';
-import { windowStartMs } from '../window-start.ts';
 import type { Cause } from './cause.ts';
 import { faultsAround, mayHaveHit } from './fault-context.ts';
 import { faultPhrase } from './fault-phrase.ts';

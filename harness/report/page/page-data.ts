@@ -1,10 +1,9 @@
 import { type Op, type Operation, pairOps } from '#checker';
 import { visibleText } from '#foundation';
-import { faultRecord, partsOfWindow, purposeWords, type WindowFacts } from '#harness/judge';
+import { faultRecord, partsOfWindow, purposeWords, type WindowFacts, windowStartMs } from '#harness/judge';
 import type { LeaderSpan } from '#harness/stored';
 import type { WindowFault } from '#interfaces';
 import { describeFault } from '#nemesis';
-import { windowStartMs } from '../window-start.ts';
 import { faultWords } from './fault-words.ts';
 import { leaderLane } from './leader-lane.ts';
 import type { PageFailure } from './page-failure.ts';

@@ -16,7 +16,7 @@ import {
   wideTable,
   withShortNames,
 } from '#foundation';
-import type { Judgement } from '#harness/judge';
+import { type Judgement, windowStartMs } from '#harness/judge';
 import type { RunCosts, SystemDrawing, SystemTable } from '#interfaces';
 import { addedTable } from '../added-rows.ts';
 import type { BuildsCompared } from '../builds-compared.ts';
@@ -31,7 +31,6 @@ import type { FailedScene } from '../scene/failed-scene.ts';
 import { sceneTitle } from '../scene/scene-story.ts';
 import { sceneFigure } from '../scene/scene-svg.ts';
 import { findingGroups, simulationSentences } from '../summary.ts';
-import { windowStartMs } from '../window-start.ts';
 import { chartSection } from './chart-section.ts';
 import type { PageData } from './page-data.ts';
 import type { PageFailure } from './page-failure.ts';

@@ -1,4 +1,4 @@
-import type { WindowFacts } from '#harness/judge';
+import type { WindowFacts } from './run-facts.ts';
 
 /**
  * The time from which a report shows a fault. Most faults work from their injection, and their proof may take seconds. A crash at a system
