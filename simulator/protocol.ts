@@ -465,8 +465,10 @@ export interface Control {
   traffic(node: string): NodeTraffic;
   /** `nowMs`: the present time of the history. */
   requestTimes(nowMs: number): SeenCalls;
-  /** Brings the log up to date. Returns its sizes with the true wall time in milliseconds, since the last call. */
-  saveLog(node: string): readonly (readonly [number, number])[];
+  /** Brings the log up to date. */
+  saveLog(node: string): void;
+  /** The same for the driver of the node, which keeps the answer: the sizes of the log with the true wall time in milliseconds, since the last call. */
+  saveTimedLog(node: string): readonly (readonly [number, number])[];
   /** Each cut of a link needs a restore. */
   cut(links: readonly NumberedLink[]): void;
   restore(links: readonly NumberedLink[]): void;

@@ -51,9 +51,13 @@ export class HostLog {
     agenda.set(this.#timer, agenda.nowNs + gatherNs);
   }
 
-  /** Returns the sizes of the log with their times, since the last call. */
-  save(): readonly (readonly [number, number])[] {
+  save(): void {
     this.#copy(this.#host.processes.size === 0);
+  }
+
+  /** Also returns the sizes of the log with their times, since the last call of this method. */
+  saveTimed(): readonly (readonly [number, number])[] {
+    this.save();
     return this.#marks.splice(0);
   }
 

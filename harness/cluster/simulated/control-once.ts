@@ -23,7 +23,7 @@ export async function controlOnce(system: System, node: string, events: Controll
       ? startImage(system, node, events)
       : startProgram(system, system.process, node, events);
   const signal = (name: NodeJS.Signals): void => ask('signal', node, name);
-  const saveLog = async (): Promise<void> => void ask('saveLog', node);
+  const saveLog = async (): Promise<void> => ask('saveLog', node);
   await finishOnce(exited, { node, files: nodePlaces(node), signal, saveLog }, system);
 }
 

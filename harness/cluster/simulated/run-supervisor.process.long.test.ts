@@ -45,6 +45,11 @@ describe('a simulation', { tags: ['simulator', 'python3'] }, () => {
     expect(run.events).toEqual([{ kind: 'exited', node: 'n1', exit: { signal: 'SIGABRT' } }]);
   });
 
+  test('keeps the time of each line of a log that is read during the run', async () => {
+    using run = await call(['dated']);
+    expect(run.logs[0]).toBe('early\nlate\n[(6, 0), (11, 5)]\n');
+  });
+
   test('keeps its memory when nobody reads a connection, and leaves the files of the moment at which it ends', async () => {
     using run = await call(['flood'], { untilNs: 630e9 });
     const { reason, memoryBytes } = run.end;

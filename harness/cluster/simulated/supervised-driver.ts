@@ -99,7 +99,7 @@ export abstract class SupervisedDriver implements NodeDriver {
   }
 
   async saveLog(): Promise<void> {
-    for (const mark of ask('saveLog', this.node)) this.logStamps.push(mark);
+    for (const mark of ask('saveTimedLog', this.node)) this.logStamps.push(mark);
   }
 
   async close(): Promise<void> {

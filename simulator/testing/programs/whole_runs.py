@@ -28,6 +28,16 @@ def save(lines, word):
         state.write(f'{word} {time.time_ns()}'.encode())
 
 
+def dated():
+    """Prints the seconds between two lines of its log, which somebody has looked at in between."""
+    os.write(1, b'early\n')
+    time.sleep(5)
+    ask('saveLog', 'n1')
+    os.write(1, b'late\n')
+    marks = ask('saveTimedLog', 'n1')
+    say([(size, round((at_ms - marks[0][1]) / 1000)) for size, at_ms in marks])
+
+
 def leak(secret):
     """Writes the secret in two parts, and again without a line end. The main process then dies of a signal."""
     os.write(1, f'first {secret[:4]}'.encode())
