@@ -39,6 +39,9 @@ import { StartOrder } from './start-order.ts';
 import { startUnderFaults } from './start-under-faults.ts';
 import { withNodeLog } from './with-node-log.ts';
 
+/** Nodes that wait for each other repeat their messages within this time. */
+const datagramWaitMs = 1000;
+
 export type NodeClusterParts = Readonly<{
   driver: ClusterDriver;
   system: System;
@@ -196,7 +199,26 @@ class NodeCluster implements Cluster {
     if (system.roleSteps !== undefined) await prepareRoles();
     const exits = this.#unexpectedExits;
     const parts = { cluster: this, nodes: this.#first, exits, startAll, prepareRoles, readyTimeoutMs };
-    await (faults === undefined ? startAll(readyTimeoutMs, signal) : startUnderFaults(faults, parts, signal));
+    try {
+      await (faults === undefined ? startAll(readyTimeoutMs, signal) : startUnderFaults(faults, parts, signal));
+    } catch (error) {
+      using late = exits.length === 0 && !signal.aborted ? this.#resources.watchDatagrams?.() : undefined;
+      if (late !== undefined) await late.refuse(datagramWaitMs);
+      throw error;
+    }
+    using datagrams = this.#resources.watchDatagrams?.();
+    try {
+      await this.#prepare(signal);
+    } catch (error) {
+      if (datagrams !== undefined && exits.length === 0) await datagrams.refuse(0);
+      throw error;
+    }
+    if (datagrams !== undefined) await datagrams.refuse(0);
+  }
+
+  /** What follows when all nodes are ready for the first time. */
+  async #prepare(signal: AbortSignal): Promise<void> {
+    const { system, readyTimeoutMs } = this.#parts;
     if (system.firstSteps !== undefined) await this.#performSteps(system.firstSteps, this.#first, signal);
     await this.#resources.proxies?.ready(readyTimeoutMs, signal);
     await allOrFirstFailure(this.#first.map(async ({ serverClocks }) => serverClocks?.check?.()));

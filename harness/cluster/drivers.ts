@@ -141,6 +141,8 @@ export type ClusterResources = Pick<
     proxies?: ProxyNetwork | null;
     /** How often each node has dialled each other one so far; absent: no proxy sees that. */
     dials?: () => readonly Readonly<{ from: string; to: string; count: number }>[];
+    /** Begins to look for datagrams between nodes; absent: its links carry them, or its nodes send none. */
+    watchDatagrams?: () => Disposable & Readonly<{ refuse(timeoutMs: number): Promise<void> }>;
     /** Holds the messages between nodes; null or absent: the cluster is not steered. */
     steering?: LinkSteering | null;
     /** Gets the events that the environment sees itself; absent: only starts and exits are seen. */

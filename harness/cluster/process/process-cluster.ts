@@ -11,6 +11,7 @@ import { ProxyNetwork } from '../injectors/links/proxy-network.ts';
 import { OwnedProcesses } from '../left-overs/owned-processes.ts';
 import type { NodeFolders } from '../node-folders.ts';
 import { ConnectionSenders } from './connection-senders.ts';
+import { LostDatagrams, type ProxiedPort } from './lost-datagrams.ts';
 import { NamedPort } from './named-port.ts';
 import { ProcessDriver, type ProcessDriverParts } from './process-driver.ts';
 import { socketLookup } from './socket-lookup.ts';
@@ -85,7 +86,21 @@ export class ProcessCluster implements ClusterDriver {
         ...link,
         count: sum(Array.from(networks.values(), (each) => each.proxy(link).dials)),
       }));
-    return { drivers, links, badLinks: quality?.links ?? null, proxies: network, dials, steering, gate };
+    const proxied = Array.from(networks, ([name, each]): ProxiedPort => {
+      const named = this.#namedPorts.get(name);
+      const proxies = each.linksOfNodes.map((link) => each.proxy(link));
+      return {
+        placeholder: named === undefined ? '{port}' : `{port:${name}}`,
+        ports:
+          named === undefined
+            ? proxies.map(({ address }) => address.port)
+            : nodes.map((node) => named.advertisedPort(node)),
+        hasDials: () => proxies.some((proxy) => proxy.dials > 0),
+      };
+    });
+    const resources = { drivers, links, badLinks: quality?.links ?? null, proxies: network, dials, steering, gate };
+    const mayUseUdp = system.records === undefined && nodes.length > 1;
+    return { ...resources, ...(mayUseUdp && { watchDatagrams: () => new LostDatagrams(proxied) }) };
   }
 
   /** @throws OperatingError NODE_NOT_STOPPED when a process outlives SIGKILL. It stays recorded for `clean`. */
