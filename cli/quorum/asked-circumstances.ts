@@ -4,6 +4,7 @@ import { zonesOfRun } from '#nemesis';
 import { nodeNames, type QuorumModel, type QuorumSystem } from '#quorums';
 import { type Circumstances, usualCircumstances } from '#quorums/report';
 import { askedSystem } from './asked-system.ts';
+import { noToday } from './asked-today.ts';
 
 /** The options for failure probabilities and delays, which determine the cost of quorums. */
 export type AskedCircumstances = Readonly<{
@@ -25,7 +26,7 @@ export function askedCircumstances(
   if (zoneFailure !== undefined && !systems.some(({ kind }) => kind === 'zones')) {
     throw new UsageError('--zone-failure needs a system with zones, such as examples/three-zones.json.');
   }
-  const current = today === undefined ? null : todayIn(today, systems);
+  const current = today === undefined || today === noToday ? null : todayIn(today, systems);
   const all = current === null ? systems : [...systems, current];
   const clusters = systems.map((system) => clusterOf(system, all));
   // Each node of every system has to be in one zone.

@@ -76,7 +76,7 @@ test('a machine without namespaces tests on real nodes, and stays out of a privi
   const options = ['--system', example, '--environment', 'process', '--time-limit', '20s', '--store', programs];
   const { exitCode, stdout, stderr } = await execa(
     process.execPath,
-    [program, 'quorum', 'certify', '3/2/2', ...options, '--privileged'],
+    [program, 'quorum', 'certify', '3/2/2', '--today', 'none', ...options, '--privileged'],
     { env: { PATH: `${programs}:${process.env['PATH']}` }, reject: false },
   );
   expect([exitCode, stderr]).toEqual([2, expect.not.stringContaining('container')]);
@@ -102,7 +102,7 @@ test('a gate that requires a contested pick does not pass once the claims are de
       .replace(/^command:[^]*?(?=^process:)/m, ''),
   );
   const options = ['--system', withoutClaims, '--require-contested-pick', '--store', join(store, 'gate')];
-  const { status, stdout } = await callBallotproof('quorum', 'certify', '5/4/2', ...options);
+  const { status, stdout } = await callBallotproof('quorum', 'certify', '5/4/3', ...options);
   expect([status, unwrapped(stdout)]).toEqual([2, expect.stringMatching(/^NOT ENOUGH EVIDENCE: .*Add "claims"/s)]);
 });
 

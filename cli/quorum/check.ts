@@ -18,6 +18,7 @@ import { askedChange } from './asked-change.ts';
 import { type AskedCircumstances, askedCircumstances } from './asked-circumstances.ts';
 import { type AskedModel, askedModel, refuseUnsettable } from './asked-model.ts';
 import { type AskedSystem, askedAgain, askedQuorums } from './asked-system.ts';
+import { withStatedToday } from './asked-today.ts';
 
 /** The options of `quorum check` as parsed by commander. */
 export type CheckOptions = AskedSystem &
@@ -33,8 +34,8 @@ const safetyStatus: Readonly<Record<QuorumExamination['safety'], number>> = {
 };
 
 /**
- * Prints whether quorums are safe, why, and what they cost. Returns 0 for safe, 1 for unsafe and 2 for undecided. With `--today` and safe
- * quorums, that is the verdict on the change.
+ * Prints whether quorums are safe, why, and what they cost. Returns 0 for safe, 1 for unsafe and 2 for undecided. With today's quorums and safe new
+ * ones, that is the verdict on the change.
  */
 export async function checkCommand(file: string | undefined, options: CheckOptions): Promise<number> {
   const asked = askedQuorums(file, options);
@@ -43,8 +44,9 @@ export async function checkCommand(file: string | undefined, options: CheckOptio
   if ('kind' in asked && system !== undefined && options.today === undefined)
     if (await (await import('../named-system.ts')).namedSystem(system).isSilentOnQuorums())
       return checkSystem(asked, await askedModel(ofSizes, file), file, { ...ofSizes, unjudged: system });
-  const model = await askedModel(options, file);
-  return 'kind' in asked ? checkSystem(asked, model, file, options) : checkRounds(asked, model, options);
+  if (!('kind' in asked)) return checkRounds(asked, await askedModel(options, file), options);
+  const withToday = await withStatedToday(options);
+  return checkSystem(asked, await askedModel(withToday, file), file, withToday);
 }
 
 async function checkSystem(

@@ -33,7 +33,10 @@ const systemOptions = [
 
 const zoneOptions = [
   ['--zones <zones>', 'groups of nodes that may fail together: their sizes, such as 3,2,2, or "a=n1,n2;b=n3"'],
-  ['--today <quorums>', 'the quorums that you have now, to compare with (default: majorities)'],
+  [
+    '--today <quorums>',
+    'the quorums that you have now, or none for a new cluster (default: in "check" and "certify", the "quorums" of --system; else majorities, only to compare with)',
+  ],
 ] as const;
 
 const priceOptions = [
@@ -218,7 +221,8 @@ const allSizes = [...rareSizes, '--nodes', '--phase1', '--classic', '--fast'];
 
 const checkHelp: HelpPage = {
   rare: [...rareSizes, '--steps', '--zone-failure', '--today', '--system'],
-  statuses: '0 safe, 1 unsafe, 2 undecided (with --today: the change, and 1 for a lost zone), 254 wrong usage',
+  statuses:
+    '0 safe, 1 unsafe, 2 undecided (with --today or --system: the change, and 1 for a lost zone), 254 wrong usage',
   moreExamples: [
     'quorum check N=5 L=3 R=3 F=4',
     'quorum check 5/4/3 --today 5/3/3',

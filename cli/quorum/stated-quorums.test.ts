@@ -106,3 +106,29 @@ test('a system that adds one member at a time may grow by two, in steps', async 
     expect.stringMatching(/^SAFE: the change keeps all writes, in these steps\.\nGo in 2 steps/),
   ]);
 });
+
+test("the quorums of a definition are today's, unless the cluster is new", async () => {
+  const system = definition('quorums: 5/3/3', 'store {phase1} {classic}');
+  const { stdout } = await quorum('check 5/4/2 --today 5/3/3', system);
+  expect(await quorum('check 5/4/2', system)).toEqual({
+    status: 1,
+    stdout,
+    stderr: expect.stringContaining('--today none'),
+  });
+  expect(await quorum('check 5/3/3', system)).toMatchObject({ status: 0 });
+  expect(await quorum('check 5/4/2 --today 5/4/3', system)).toMatchObject({ status: 0, stderr: '' });
+  expect(await quorum('check 5/4/2 --today none', system)).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/^SAFE: N=5 L=4 R=2\n.*certify 5\/4\/2 --today none /s),
+  });
+});
+
+test("a certificate begins with the quorums of the definition, and is refused if nobody names today's", async () => {
+  const system = definition('quorums: 5/3/3', 'store {phase1} {classic}');
+  // These nodes log no votes, so with this option none of them runs.
+  const options = `--require-contested-pick --store ${folder}`;
+  const change = await quorum(`certify 5/4/2 ${options}`, system);
+  expect([change.status, change.stdout]).toEqual([1, expect.stringMatching(/^DO NOT: a rolling restart can lose/)]);
+  expect(await quorum(`certify 5/4/2 --today none ${options}`, system)).toMatchObject({ status: 2 });
+  expect(await quorum(`certify 5 ${options}`, 'etcd')).toEqual(refusal(/^.*--today is missing.*--today none.*\n$/));
+});

@@ -7,6 +7,8 @@ import { quorumModelOf, takesQuorums } from './quorum-model.ts';
 /** What a verdict on the quorums of a system rests on. */
 export type StatedQuorums = Readonly<{
   model: QuorumModel;
+  /** The quorums that its nodes have today, as a value of `--today`. Absent: it does not state them. */
+  today?: string | undefined;
   /** Why its nodes cannot be given these quorums, as a sentence with the remedy; null: they can. */
   whyNotGiven: (quorums: QuorumSystem) => string | null;
 }>;
@@ -17,7 +19,11 @@ export type StatedQuorums = Readonly<{
  */
 export function statedQuorums({ name, source, definition, isBundled }: LoadedDefinition): StatedQuorums {
   if (takesQuorums(definition))
-    return { model: quorumModelOf(definition), whyNotGiven: (quorums) => unpassable(quorums, name, definition) };
+    return {
+      model: quorumModelOf(definition),
+      today: definition.quorums,
+      whyNotGiven: (quorums) => unpassable(quorums, name, definition),
+    };
   const remedy =
     isBundled === true
       ? '"hunt" tests this system'

@@ -12,7 +12,7 @@ test('a user tests a quorum setting in Docker', { tags: ['root', 'docker'] }, as
   expect((await run(`${certify} 5/3/2 --today 5/3/3`, 1)).stdout).toMatch(/^DO NOT: the quorums are unsafe/);
 
   // A whole certificate takes many minutes, so this one ends without all its evidence.
-  const { stdout } = await run(`${certify} 3/2/2 --time-limit 60s`, 2);
+  const { stdout } = await run(`${certify} 3/2/2 --today none --time-limit 60s`, 2);
   expect(stdout).toMatch(/^NOT ENOUGH EVIDENCE[^]*^Not tested: /m);
   const page = /^Page: (.*)\.html$/m.exec(stdout)?.[1] ?? expect.fail('no page is named');
   const { trials, notCovered } = JSON.parse(readFileSync(resolve(project, `${page}.json`), 'utf8')) as Certificate;

@@ -74,7 +74,7 @@ test('a Raft whose vote counts a majority after a correct pre-vote is refused, a
 }, async ({ shell }) => {
   const habits = ['preVotes', 'numbersAttempts', 'isLoyal'] as const;
   const answer = async (system: string) =>
-    (await certify(shell, '5/4/2 --seed 1 --no-explain', '--system', system)).stdout;
+    (await certify(shell, '5/4/2 --today none --seed 1 --no-explain', '--system', system)).stdout;
   const broken = buildVotingStore(join(shell.directory, 'broken'), { habits, bug: 'electsByMajority' });
   expect(await answer(broken)).toMatch(/^DO NOT: [^]*phase1-quorum/);
   expect(await answer(buildVotingStore(join(shell.directory, 'correct'), { habits }))).toMatch(/^NO OBJECTION FOUND/);

@@ -17,7 +17,8 @@ jobs:
           echo changed=yes >> "$GITHUB_OUTPUT"
           if git show HEAD^1:quorums.json > quorums-today.json; then echo 'today=--today quorums-today.json' >> "$GITHUB_OUTPUT"; fi
       # A merge is one rolling restart. This refuses a change that is safe only in several steps: make one pull request for each.
-      - if: steps.quorums.outputs.today
+      # Without an earlier quorums.json, the "quorums" of my-paxos.yaml are today's.
+      - if: steps.quorums.outputs.changed
         uses: OWNER/ballotproof@main
         with:
           name: one-restart

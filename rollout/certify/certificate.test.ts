@@ -98,18 +98,14 @@ test.each([
 });
 
 test.each([
-  ['5/4/2', 'rolling-restart', true],
-  ['5/4/2', 'unknown', true],
-  ['5/4/2', 'log', false],
-  ['5/4/3', 'rolling-restart', false],
-] as const)(
-  'without --today, the first words on %s with the method %s rule out the change: %s',
-  (next, method, says) => {
-    const change = changeOf(sizes('5/3/3'), sizes(next), { method, isTodayAssumed: true });
-    const { verdict, reason } = answerTo({ ...good, change }, null);
-    expect([verdict, reason.startsWith('not for a rolling restart from majorities')]).toEqual(['valid', says]);
-  },
-);
+  ['rolling-restart', true],
+  ['learners', true],
+  ['log', false],
+] as const)("without today's quorums, a pass with the method %s is only for a new cluster: %s", (method, says) => {
+  const change = changeOf(sizes('5/3/3'), sizes('5/3/3'), { method, isTodayAssumed: true });
+  const { verdict, reason } = answerTo({ ...good, change }, null);
+  expect([verdict, reason.startsWith('only for a new cluster; ')]).toEqual(['valid', says]);
+});
 
 test('without a model, the first words say that quorums or their change are not for Raft', () => {
   const change = changeOf(sizes('5/2/4'), sizes('5/3/4'), { method: 'rolling-restart', isTodayAssumed: false });

@@ -1,4 +1,4 @@
-import { type ContestedPicks, isProcedure } from '#definitions';
+import type { ContestedPicks } from '#definitions';
 import type { ReasonId } from '#foundation';
 import { type Account, type Violation, verdictOf } from '#harness/judge';
 import type { HuntedSystem } from '#harness/search';
@@ -271,7 +271,7 @@ function failureReason({ what, sentence, blame, isMeasured }: Trial, rules: Cert
 function conditionsOf(certificate: Judged, hasPassed: boolean): string {
   const { change } = certificate;
   const conditions = [
-    change && hasPassed ? assumedChangeWarning(change) : null,
+    change && hasPassed ? newClusterWarning(change) : null,
     raftWarning(certificate),
     change && pickWarning(change),
     change && hasPassed ? rewriteWarning(change) : null,
@@ -279,10 +279,9 @@ function conditionsOf(certificate: Judged, hasPassed: boolean): string {
   return conditions.map((condition) => (condition === null ? '' : `${condition}; `)).join('');
 }
 
-/** Without `--today` nobody has asked about a change, but most clusters have majorities. */
-function assumedChangeWarning({ method, isTodayAssumed, sideBySide }: Change): string | null {
-  if (!isTodayAssumed || method === 'log' || isProcedure(method) || sideBySide === 'safe') return null;
-  return 'not for a rolling restart from majorities, which may lose writes';
+/** A certificate for a new cluster must not be taken for one of a change. */
+function newClusterWarning({ method, isTodayAssumed }: Change): string | null {
+  return isTodayAssumed && method !== 'log' ? 'only for a new cluster' : null;
 }
 
 function rewriteWarning(change: Change): string | null {

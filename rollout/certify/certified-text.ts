@@ -106,9 +106,6 @@ function settingsSentence(added: readonly string[]): string {
   return `The tests ran with ${added.join(' and ')}, as the definition asks of hunts. --set chooses others.`;
 }
 
-/** Without `--today` the answer says nothing about the change, but most clusters have majorities. */
-function warningOf({ change, today, isTodayUnsafe }: Certificate): readonly string[] {
-  if (isTodayUnsafe) return [`Today's quorums ${today} are unsafe, so writes can be lost until no node has them.`];
-  if (change === null || change.method === 'log' || !change.isTodayAssumed || change.sideBySide === 'safe') return [];
-  return [`If your quorums are ${today} today, a rolling restart can lose writes. Examine the change with --today.`];
+function warningOf({ today, isTodayUnsafe }: Certificate): readonly string[] {
+  return isTodayUnsafe ? [`Today's quorums ${today} are unsafe, so writes can be lost until no node has them.`] : [];
 }

@@ -184,7 +184,7 @@ export async function certify(
       'one build',
       hasChanged ? 'the build was changed during the tests; certify it again' : null,
     );
-    const wanted = [...ofBuild, ...proofs.wanted, ...notSpecified(options)];
+    const wanted = [...ofBuild, ...proofs.wanted, ...notSpecified(options, isTodayAssumed)];
     const judged = {
       ...certificate,
       proofs: { ...proofs, wanted },
@@ -285,11 +285,9 @@ function noTests(reason: string, obstacle: string | null): Tested {
   return { ...nothing, proofs: { wanted, shown: [] }, nodes: `No tests ran: ${reason}.` };
 }
 
-function notSpecified({ latency, zones, today }: CertifyOptions): readonly WantedProof[] {
+function notSpecified({ latency, zones }: CertifyOptions, isTodayAssumed: boolean): readonly WantedProof[] {
   return [
-    ...(today === undefined
-      ? [limit('your current quorums', 'majorities were assumed; name others with --today')]
-      : []),
+    ...(isTodayAssumed ? [limit('your current quorums', 'majorities were assumed; name others with --today')] : []),
     ...(latency === undefined ? [limit('the delays between your nodes', 'name them with --latency')] : []),
     zones === undefined
       ? limit('nodes that fail together', 'name them with --zones')

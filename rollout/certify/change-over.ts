@@ -48,7 +48,7 @@ export type ChangeMethod = 'log' | 'rolling-restart' | 'members' | Procedure | '
 /** The way from today's quorums to the new ones. */
 export type Change = Readonly<{
   method: ChangeMethod;
-  /** Whether `--today` was missing, so that majorities were assumed. Then the change does not affect the answer. */
+  /** Whether there are no quorums of today, as in a new cluster, so that majorities stand in. Then the change does not affect the answer. */
   isTodayAssumed: boolean;
   /** Whether nodes with the old and the new quorums may run at the same time. */
   sideBySide: QuorumExamination['safety'];
@@ -197,7 +197,7 @@ function quorumsObjection(change: Change): ReturnType<typeof changeObjection> {
   if (method === 'log' || isProcedure(method) || isTodayAssumed || sideBySide === 'safe') return null;
   if (sideBySide === 'undecided')
     return { verdict: 'unknown', reason: `whether a rolling restart is safe is undecided. ${remedy(change)}` };
-  const byLog = method === 'unknown' ? '. If your nodes agree on new quorums through their log, leave out --today' : '';
+  const byLog = method === 'unknown' ? '. If your nodes agree on new quorums through their log, give --today none' : '';
   return {
     verdict: 'invalid',
     reason: `${unsafeReason(change)}. ${remedy(change)}${byLog}`,

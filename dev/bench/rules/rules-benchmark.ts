@@ -117,6 +117,8 @@ async function certify(
       'quorum',
       'certify',
       store.quorums,
+      '--today',
+      'none',
       '--environment',
       'sim',
       ...flags,

@@ -8,7 +8,7 @@ import type { Ending, Observation } from './law.ts';
 import { announcement, failingRuns, nightReports, resultCount } from './outputs.ts';
 import { processes, servers, subcommands, workers } from './processes.ts';
 
-const certify = 'quorum certify 1/1/1 --system quorums.yaml --environment sim --no-explain';
+const certify = 'quorum certify 1/1/1 --today none --system quorums.yaml --environment sim --no-explain';
 const night = 'nightly suite.yaml';
 const filler = 'store/other-files';
 const zeros = Buffer.alloc(2 ** 20);
