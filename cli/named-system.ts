@@ -12,8 +12,6 @@ export const systemOptions: Readonly<Record<string, OptionHelp>> = { ...definiti
 export type NamedSystem = Readonly<{
   /** Starts nothing. @throws UsageError */
   load(settled?: Settled): Promise<TestedSystem>;
-  /** Whether it is a user's definition that says nothing about quorums, so that it may or may not have any. */
-  isSilentOnQuorums: () => Promise<boolean>;
   /** What its software does with its quorums, and how its nodes get new ones. @throws UsageError if it states no quorums */
   quorums: () => Promise<StatedQuorums & Readonly<{ changeMethod: ChangeMethod }>>;
   /** The system as `quorum certify` and `quorum measure` take it. Starts nothing. @throws UsageError */
@@ -25,16 +23,11 @@ export function namedSystem(source: string = paxos.name): NamedSystem {
   if (choosesBuiltIn({ system: source }))
     return {
       load: async () => builtInNode,
-      isSilentOnQuorums: async () => false,
       quorums: async () => paxosQuorums,
       subject: async (options) => paxosSubject(builtInNode, options),
     };
   return {
     load: (settled) => loadSystem(source, settled),
-    isSilentOnQuorums: async () => {
-      const { isBundled, definition } = await loadDefinition(source);
-      return isBundled !== true && (definition.quorums ?? definition.quorumModel) === undefined;
-    },
     quorums: async () => {
       const loaded = await loadDefinition(source);
       return { ...statedQuorums(loaded), changeMethod: changeMethodOf(loaded.definition) };

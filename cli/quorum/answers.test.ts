@@ -220,8 +220,8 @@ describe('quorum check --today', () => {
     [
       '5/3/3/4',
       '5/3/3/5',
-      0,
-      /^SAFE: [^\n]* only if a leader picks the value with the most votes, and all keys are rewritten/,
+      2,
+      /^UNDECIDED: [^\n]* only if a leader picks the value with the most votes.*\nOtherwise .*\nState the rule as "picks"/s,
     ],
     ['10/8/3/7', '10/6/5/8', 1, /^UNSAFE: [^\n]* only if a leader picks the value with the most votes/],
     ['5/2/4/5', '5/2/4', 0, /^SAFE: [^\n]*key[^\n]*not for Raft/],

@@ -1,5 +1,5 @@
 import type { QuorumModel, QuorumSystem, Zone } from '#quorums';
-import type { ChangeAnswer } from '#quorums/report';
+import { type ChangeAnswer, pickObjection } from '#quorums/report';
 import type { Change } from '#rollout';
 import { type AskedModel, quorumsOfSystem, refuseUnsettable, withImpliedSystem } from './asked-model.ts';
 
@@ -45,7 +45,7 @@ export async function askedChange(
   if (method === 'log' && lost === null) return { change, answer: null };
   // A system that changes one member at a time has no other way than the steps.
   const isStepwise = change.method === 'members' && needsItsSteps(change);
-  const ofChange = isStepwise ? null : changeObjection(change);
+  const ofChange = (isStepwise ? null : changeObjection(change)) ?? (method === 'log' ? null : pickObjection(change));
   // As in a certificate, only a loss of writes comes before the loss of a zone.
   const isOfZones = lost !== null && ofChange?.verdict !== 'invalid';
   const also = ofChange === null ? '' : `. Also, ${ofChange.reason}`;

@@ -3,7 +3,6 @@ import { quorumsArgument, zooCfgNamed } from '#definitions';
 import { exitStatus, oneScreen, shellQuoted, UsageError, wholeAnswer, wholeNumber } from '#foundation';
 import type { ExaminationLimits, QuorumExamination, QuorumModel, QuorumSystem } from '#quorums';
 import {
-  type CheckReport,
   checkDetailsText,
   checkReport,
   checkText,
@@ -39,11 +38,6 @@ const safetyStatus: Readonly<Record<QuorumExamination['safety'], number>> = {
  */
 export async function checkCommand(file: string | undefined, options: CheckOptions): Promise<number> {
   const asked = askedQuorums(file, options);
-  const { system, ...ofSizes } = options;
-  // Without a change, the question is about the sizes. The answer says that it is not about this system.
-  if ('kind' in asked && system !== undefined && options.today === undefined)
-    if (await (await import('../named-system.ts')).namedSystem(system).isSilentOnQuorums())
-      return checkSystem(asked, await askedModel(ofSizes, file), file, { ...ofSizes, unjudged: system });
   if (!('kind' in asked)) return checkRounds(asked, await askedModel(options, file), options);
   const withToday = await withStatedToday(options);
   return checkSystem(asked, await askedModel(withToday, file), file, withToday);
@@ -53,12 +47,12 @@ async function checkSystem(
   system: QuorumSystem,
   model: QuorumModel,
   file: string | undefined,
-  options: CheckOptions & Pick<CheckReport, 'unjudged'>,
+  options: CheckOptions,
 ): Promise<number> {
   await refuseUnsettable(system, model, options);
   const circumstances = askedCircumstances(options, [system], model);
   const { today, zones } = circumstances;
-  const report = { ...checkReport(system, circumstances, limitsOf(options)), unjudged: options.unjudged };
+  const report = checkReport(system, circumstances, limitsOf(options));
   const { change, answer } =
     today === null || report.safety !== 'safe'
       ? { change: null, answer: null }

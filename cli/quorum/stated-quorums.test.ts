@@ -1,7 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { unwrapped } from '#foundation';
 import { suiteFolder } from '#foundation/testing';
 import { knownSystems } from '../../systems/known-systems.ts';
 import { callBallotproof } from '../testing/call-ballotproof.ts';
@@ -33,6 +32,8 @@ test('of the bundled systems, only etcd and ZooKeeper get steps, and none that r
 });
 
 test.each([
+  'check 4',
+  'check 4 --today none',
   'check 4 --today 3 --json',
   'check 4 --today 3 --rounds elected',
   'list 4',
@@ -40,14 +41,6 @@ test.each([
   `certify 4/2/2 --store ${folder}`,
 ])('"quorum %s" refuses a system that only needs a majority', async (line) => {
   expect(await quorum(line, definition('needs: majority'))).toEqual(refusal(/^.*state them with "quorums".*\n$/));
-});
-
-test('sizes alone get no verdict on a system that says nothing about quorums, and a bundled one is refused', async () => {
-  const silent = definition('needs: majority');
-  const { stdout } = await quorum('check 4', silent);
-  expect(unwrapped(stdout)).toMatch(/^SAFE in Paxos: N=4 .* This is no verdict on \S+, which states no quorums\./);
-  expect(JSON.parse((await quorum('check 4 --json', silent)).stdout)).toHaveProperty('unjudged', silent);
-  expect(await quorum('check 4', 'redis')).toEqual(refusal(/states no quorums/));
 });
 
 test.each([

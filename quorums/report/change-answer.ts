@@ -1,5 +1,5 @@
 import { type AnswerPart, screenSize } from '#foundation';
-import type { Picks } from '#quorums';
+import type { MissedPick, Picks } from '#quorums';
 import type { CheckReport } from './check-report.ts';
 import type { ForRaft } from './for-raft.ts';
 import { lossText, missedPickText, pickCondition } from './rolling-change.ts';
@@ -32,22 +32,30 @@ export function changeParts(change: ChangeAnswer, report: CheckReport): readonly
   return [{ items: `${start}${objection.reason}.`.split(/(?<=\.) (?=[A-Z])/), isNeverCut: true }, stepsPart];
 }
 
+/** Nothing is known of a change that depends on a rule which the model leaves open. Null: it depends on none. */
+export function pickObjection({
+  needsPick,
+  missedPick,
+}: Readonly<{ needsPick: Picks | null; missedPick: MissedPick | null }>): ChangeAnswer['objection'] {
+  if (needsPick === null) return null;
+  const otherwise = missedPick === null ? '' : `. Otherwise ${missedPickText(missedPick)}`;
+  const remedy = 'State the rule as "picks" in the "quorumModel" of your definition, and name that with --system';
+  return { verdict: 'unknown', reason: `no rule is stated${otherwise}. ${remedy}` };
+}
+
 function safeLines(change: ChangeAnswer, report: CheckReport): readonly string[] {
-  const { needsPick, isNotForRaft } = change;
+  const { isNotForRaft } = change;
   const { rollingChange } = report;
-  const missed = needsPick === null ? null : (rollingChange?.missedPick ?? null);
   const byElections = isNotForRaft && rollingChange !== null ? lossText(rollingChange) : null;
   return [
     firstLine(change, isNotForRaft || report.isNotForRaft),
-    ...(missed === null ? [] : [`Otherwise ${missedPickText(missed)}.`]),
     ...(byElections === null ? [] : [`With elections, a rolling restart can lose writes, because ${byElections}.`]),
   ];
 }
 
 /** A condition must not fall off the line, so with many of them the other words give way. */
-function firstLine({ needsPick, needsRewrite, needsSteps }: ChangeAnswer, isNotForRaft: boolean): string {
-  const ofKeys = needsPick === null ? ' only if every key is read or written again' : ', and all keys are rewritten';
-  const conditions = `${needsPick === null ? '' : ` ${pickCondition(needsPick)}`}${needsRewrite ? ofKeys : ''}`;
+function firstLine({ needsRewrite, needsSteps }: ChangeAnswer, isNotForRaft: boolean): string {
+  const conditions = needsRewrite ? ' only if every key is read or written again' : '';
   const line = `SAFE: the change keeps all writes${needsSteps ? ', in these steps' : ''}${conditions}${isNotForRaft ? ', but the change is not for Raft' : ''}.`;
   if (line.length <= screenSize.columns) return line;
   return `SAFE:${needsSteps ? ' in these steps' : ''}${conditions}${isNotForRaft ? ', but not for Raft' : ''}.`;

@@ -41,8 +41,6 @@ export type CheckReport = Readonly<{
   model: QuorumModel;
   /** Whether it is safe only if each round has one owner, and the model does not say so. */
   isNotForRaft: boolean;
-  /** A system that was named, and to which the result need not apply, because it states no quorums (default: none). */
-  unjudged?: string | undefined;
   /** Why the safety is undecided; null if it is decided. */
   reason: string | null;
   requirements: readonly ReportedRequirement[];

@@ -88,10 +88,8 @@ function namedText({ text, knownAs }: CheckReport): string {
 }
 
 function firstLine(report: CheckReport): string {
-  const { safety, isNotForRaft, rollingChange, unjudged } = report;
+  const { safety, isNotForRaft, rollingChange } = report;
   const named = namedText(report);
-  if (unjudged !== undefined)
-    return `${safety.toUpperCase()} in Paxos${raftNote(report)}: ${named}. This is no verdict on ${unjudged}, which states no quorums.`;
   if (!isNotForRaft && rollingChange?.isNotForRaft !== true) return `${safety.toUpperCase()}: ${named}`;
   const warning = isNotForRaft ? 'not for Raft' : 'the change is not for Raft';
   const short = `SAFE: ${named}, but ${warning}`;

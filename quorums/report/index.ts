@@ -6,7 +6,7 @@
  * Invariant: it only formats what `quorums` has computed.
  */
 
-export type { ChangeAnswer } from './change-answer.ts';
+export { type ChangeAnswer, pickObjection } from './change-answer.ts';
 export { type CheckReport, checkReport } from './check-report.ts';
 export { checkDetailsText, checkText, type NextCommands, requirementLines } from './check-text.ts';
 export { type Circumstances, type NeededPhases, type Protocol, usualCircumstances } from './circumstances.ts';
