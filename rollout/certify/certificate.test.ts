@@ -176,11 +176,26 @@ test('a test that was valid once and then mostly unknown is not enough evidence'
   expect(answerTo({ ...good, trials: [trial, open, open] }, null).verdict).toBe('unknown');
 });
 
-test.each([
-  ['members', 'NOT ENOUGH EVIDENCE'],
-  ['rolling-restart', 'DO NOT'],
-] as const)('if the tests of its steps show too little, a change by %s gets %s', (method, words) => {
-  const change = changeOf(sizes('3/2/2'), sizes('5/3/3'), { method, isTodayAssumed: false });
-  const trials = [{ ...trial, verdict: 'unknown' } as const];
-  expect(answerTo({ ...good, change, trials, isChangePerformed: true }, null).words).toBe(words);
+test.each(['members', 'rolling-restart'] as const)(
+  'steps by %s whose tests show too little are not ruled out',
+  (method) => {
+    const change = changeOf(sizes('3/2/2'), sizes('5/3/3'), { method, isTodayAssumed: false });
+    for (const trials of [[], [{ ...trial, verdict: 'unknown' } as const]])
+      expect(answerTo({ ...good, change, trials, isChangePerformed: false }, null).words).toBe('NOT ENOUGH EVIDENCE');
+  },
+);
+
+test('an interrupted certificate is DO NOT only after a failed test, or if no way is safe', () => {
+  const how = { method: 'rolling-restart', isTodayAssumed: false } as const;
+  const interrupted = { ...good, isInterrupted: true, change: changeOf(sizes('5/3/3'), sizes('5/4/2'), how) };
+  for (const trials of [[], [trial]])
+    expect(answerTo({ ...interrupted, trials }, null)).toMatchObject({
+      words: 'NOT ENOUGH EVIDENCE',
+      reason: expect.stringMatching(
+        /^the certification was interrupted\. Without the steps, a rolling restart can lose/,
+      ),
+    });
+  expect(answerTo({ ...interrupted, trials: [{ ...trial, verdict: 'invalid' }] }, null).words).toBe('DO NOT');
+  const change = changeOf(sizes('5/3/3/5'), sizes('5/3/3/4'), { ...how, model: { picks: 'threshold' } });
+  expect(answerTo({ ...interrupted, change }, null).words).toBe('DO NOT');
 });

@@ -107,7 +107,7 @@ export type Certificate = Readonly<{
   addedSettings: readonly string[];
   /** Whether and how the change was performed on the nodes, as a sentence. Absent: no change was asked about. */
   performedChange?: string;
-  /** Whether a valid run has performed it, and no such run has failed. */
+  /** Whether a valid run has performed it, and no such run has failed. Absent: no change was tested. */
   isChangePerformed?: boolean;
   /** What the cluster has shown after each step, also of the way back. Absent: no step was made. */
   measuredSteps?: readonly CertifiedStep[];
@@ -235,21 +235,24 @@ export function answerOf(certificate: Judged, lostText: string | null): Answer &
   const findings = objections.map(() => ({ standing: 'new' }) as const);
   const { verdict, reasonId, tested, missing } = verdictOf({ ...shown, findings });
   const account = { tested, missing };
-  // What the calculation says of one rolling restart stands until the tests have shown a better way. Members change only in steps anyway.
-  const hasTestedItsOnlyWay = change?.method === 'members' && trials.length > 0;
-  if (hasSteps && ofDirect !== null && verdict === 'unknown' && !hasTestedItsOnlyWay) {
-    const untested = trials.length === 0 ? '' : `. These steps are not certified, because ${lackOf(shown)}`;
+  // If the nodes cannot be tested, only the calculation speaks. Steps whose tests were cut short, or have shown too little, are not ruled out.
+  const isOnlyCalculated = certificate.isChangePerformed === undefined && !isInterrupted && doubt === undefined;
+  if (hasSteps && ofDirect !== null && verdict === 'unknown' && isOnlyCalculated) {
     const { verdict: direct, reason } = ofDirect;
     const ofUnknown = direct === 'unknown' && { reasonId: 'unsafeChange' as const };
-    return { verdict: direct, words: answerWords[direct], ...ofUnknown, reason: `${reason}${untested}`, account };
+    return { verdict: direct, words: answerWords[direct], ...ofUnknown, reason, account };
   }
+  const ofSteps =
+    hasSteps && ofDirect?.verdict === 'invalid' && verdict === 'unknown' && change.method !== 'members'
+      ? `. Without the steps, ${ofDirect.reason}`
+      : '';
   // An answer that permits nothing has the condition in its steps.
   const conditions = conditionsOf(certificate, verdict === 'valid');
   return {
     verdict,
     words: answerWords[verdict],
     reasonId: reasonId && (missingProofs(account)[0]?.reasonId ?? reasonId),
-    reason: objections[0] ?? `${conditions}${lackOf(shown) ?? ofSoftware + passedText}`,
+    reason: objections[0] ?? `${conditions}${lackOf(shown) ?? ofSoftware + passedText}${ofSteps}`,
     account,
   };
 }

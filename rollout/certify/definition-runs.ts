@@ -138,6 +138,7 @@ export class DefinitionRuns {
     say(test.isChange === true ? name : `${name}, ${length}`);
     const timeLimitMs = this.#leftMs() - aroundRunMs / 2;
     const result = await resultOfTest(args, { store, signal, say }, timeLimitMs);
+    if (result === null) return null;
     if (result.kind !== 'run') return signal.aborted ? null : trialOutcome(result, commandText(args), []);
     const { directory, facts } = result.results;
     const leaders = (readObservations(runFiles(directory))?.leaders ?? []).map(({ text }) =>
