@@ -44,6 +44,9 @@ static int leads, voters, sent[NODES_MAX], matched[NODES_MAX];
 /* `backers` have granted the pre-vote number `attempt`. `active` have answered the leader since its last check. */
 static int backers, attempt, active, first_of_term;
 static long check_ms, lease_ms;
+/* When each peer was last heard, and a leader. `first_phase1` was given at the first start. */
+static long heard_ms[NODES_MAX], led_ms;
+static int first_phase1;
 
 #define EACH_PEER(peer) for (int peer = 0; peer < nodes; peer++) if (peer != me)
 
@@ -51,6 +54,23 @@ static int weight_of(int set) {
   int sum = 0;
   for (int node = 0; node < nodes; node++) sum += (set >> node & 1) * weights[node];
   return sum;
+}
+
+static int spared_votes(void) {
+  int heard = 1 << me;
+  EACH_PEER(peer) heard |= (now_ms - heard_ms[peer] < 120000) << peer;
+  return SHRINKS_QUORUMS && weight_of(heard) < classic;
+}
+
+static int votes_to_lead(void) {
+  if (ELECTS_BY_MAJORITY) return weight_of(~0) / 2 + 1;
+  return FALLS_BACK_TO_FIRST && now_ms - led_ms > 30000 ? first_phase1 : phase1 - spared_votes();
+}
+
+static void load_first_phase1(void) {
+  int fd = open("first", O_RDWR | O_CREAT | O_SYNC, 0644);
+  first_phase1 = phase1;
+  if (read(fd, &first_phase1, sizeof(int)) < 1 && write(fd, &phase1, sizeof(int)) < 1) exit(1);
 }
 
 static unsigned checksum(const Record *record) {
@@ -95,7 +115,7 @@ static void answer(int client, int status, const char *body) {
 static int is_chosen(int index) {
   int holders = 1 << me;
   EACH_PEER(peer) holders |= (matched[peer] >= index) << peer;
-  return weight_of(holders) >= classic;
+  return weight_of(holders) >= classic - spared_votes();
 }
 
 static void answer_if_chosen(int client) {
@@ -109,7 +129,7 @@ static void answer_if_chosen(int client) {
 
 static void count_vote(int voter) {
   voters |= 1 << voter;
-  if (leads || weight_of(voters) < (ELECTS_BY_MAJORITY ? weight_of(~0) / 2 + 1 : phase1)) return;
+  if (leads || weight_of(voters) < votes_to_lead()) return;
   leads = 1, due_ms = now_ms, active = 0, check_ms = now_ms + ELECTION_MS;
   EACH_PEER(peer) sent[peer] = last, matched[peer] = 0;
   if (REPORTS_LATE) {
@@ -168,7 +188,7 @@ static void on_ask(const Message *ask) {
 
 static void on_append(const Message *append) {
   int index = append->index;
-  voters = backers = 0, lease_ms = now_ms + ELECTION_MS;
+  voters = backers = 0, lease_ms = now_ms + ELECTION_MS, led_ms = now_ms;
   wait_for_leader();
   if (index > last) return tell(append->from, REFUSE, last);
   if (entries[index].term != append->index_term) return tell(append->from, REFUSE, index - 1);
@@ -184,6 +204,7 @@ static void on_append(const Message *append) {
 static void on_message(const Message *message) {
   int peer = message->from, type = message->type, index = message->index;
   if (peer >= nodes) return;
+  heard_ms[peer] = now_ms;
   if (IS_LOYAL && (type == ASK || type == PRE_ASK) && (leads || now_ms < lease_ms)) return;
   if (type == PRE_ASK) return on_pre_ask(message);
   if (message->term > term) follow_term(message->term);
@@ -206,7 +227,7 @@ static void on_timeout(void) {
     active = 0, check_ms = now_ms + ELECTION_MS;
   }
   if (leads) {
-    due_ms = now_ms + HEARTBEAT_MS;
+    due_ms = now_ms + HEARTBEAT_MS, led_ms = now_ms;
     EACH_PEER(peer) tell(peer, APPEND, sent[peer]);
     return;
   }
@@ -265,6 +286,7 @@ int main(int argc, char **argv) {
   read_members(argv[5], argv[6]);
   phase1 = classic = weight_of(~0) / 2 + 1;
   if (argc > 7) phase1 = atoi(argv[6]), classic = atoi(argv[7]);
+  if (FALLS_BACK_TO_FIRST) load_first_phase1();
   load();
   for (int place = 0; place < FDS_MAX; place++) fds[place] = (struct pollfd){NONE, POLLIN};
   fds[PEER_FD].fd = bound_socket(SOCK_DGRAM, argv[3]);
@@ -273,6 +295,7 @@ int main(int argc, char **argv) {
     struct timespec time;
     clock_gettime(CLOCK_MONOTONIC, &time);
     now_ms = time.tv_sec * 1000 + time.tv_nsec / 1000000;
+    if (due_ms == 0) EACH_PEER(peer) heard_ms[peer] = led_ms = now_ms;
     if (due_ms == 0) wait_for_leader(), lease_ms = now_ms + ELECTION_MS;
     Message message;
     if (fds[PEER_FD].revents && recv(fds[PEER_FD].fd, &message, sizeof message, MSG_DONTWAIT) > 0) on_message(&message);

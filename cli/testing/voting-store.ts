@@ -16,6 +16,10 @@ const switches = {
   electsByMajority: 'ELECTS_BY_MAJORITY',
   /** A node exits when it wakes from a pause. */
   exitsAfterPause: 'EXITS_AFTER_PAUSE',
+  /** A node that has heard no classic quorum for two minutes needs one vote fewer, in both phases. */
+  shrinksQuorums: 'SHRINKS_QUORUMS',
+  /** A node that has known no leader for 30 s counts the phase-1 quorum with which its disk was formatted. */
+  fallsBackToFirst: 'FALLS_BACK_TO_FIRST',
 } as const;
 
 /** Correct Raft libraries differ in these. */

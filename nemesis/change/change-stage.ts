@@ -79,12 +79,19 @@ export class ChangeStage {
   async keepOnly(kept: readonly string[], nodes: readonly string[], how: 'partition' | 'kill'): Promise<void> {
     const others = without(nodes, kept);
     if (others.length === 0) return this.release();
-    const grudge = completeGrudge([kept, ...others.map((node) => [node])]);
-    const faults: readonly Fault[] =
-      how === 'kill'
-        ? others.map((node) => ({ kind: how, nodes: [node] }))
-        : [{ kind: how, variant: 'tight-classic', grudge }];
-    await this.#faults.enter({ name: how, faults, forMs: null }, this.signal);
+    if (how === 'partition') return this.split([kept], nodes);
+    const kills = others.map((node): Fault => ({ kind: how, nodes: [node] }));
+    await this.#enter(how, kills, kept);
+  }
+
+  /** Leaves the nodes of each group connected. Each of the other `nodes` is alone. @throws Error unless that has taken effect */
+  split(groups: readonly (readonly string[])[], nodes: readonly string[]): Promise<void> {
+    const grudge = completeGrudge([...groups, ...without(nodes, groups.flat()).map((node) => [node])]);
+    return this.#enter('partition', [{ kind: 'partition', variant: 'tight-classic', grudge }], groups.flat());
+  }
+
+  async #enter(name: string, faults: readonly Fault[], kept: readonly string[]): Promise<void> {
+    await this.#faults.enter({ name, faults, forMs: null }, this.signal);
     const { effective, evidence } = await this.#faults.probe(this.signal);
     if (!effective) throw new Error(`${kept.join(', ')} could not be left alone: ${evidence}`);
     await this.sleep(drainMs);
@@ -139,6 +146,12 @@ export class ChangeStage {
   async writes(fronts: readonly string[], connected: readonly string[], withinMs: number): Promise<boolean> {
     const request = (): DirectedRequest => ({ f: 'write', key: this.clients.freshKey() });
     return (await this.insist(fronts, request, { withinMs, answering: connected })) !== null;
+  }
+
+  /** Whether the `connected` nodes take one write through `front`. */
+  async writesOnce(front: string, connected: readonly string[]): Promise<boolean> {
+    const answer = await this.ask(front, { f: 'write', key: this.clients.freshKey() }, this.answerMs);
+    return answer?.isWrite === true && connected.includes(answer.node);
   }
 
   /** Those of the nodes that report that they lead. */

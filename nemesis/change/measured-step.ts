@@ -10,6 +10,8 @@ export type QuorumProbe = Readonly<{
   hasWorked: boolean;
   /** Whether no correct protocol behaves otherwise. If not, only a fresh cluster with the same quorums shows what these nodes should do. */
   isCertain: boolean;
+  /** The time for which they had been alone when they went on. Absent: it needed no long outage. */
+  afterMs?: number;
 }>;
 
 /** What a cluster has shown after one step of a change. */
@@ -19,6 +21,8 @@ export type MeasuredStep = Readonly<{
   voters: number;
   isBack: boolean;
   probes: readonly QuorumProbe[];
+  /** The time for which too few nodes were watched, at least. Absent: it is not known. */
+  watchedMs?: number;
   /** The keys from before the step that were due. `read`: with a value. `lost`: without one. The rest got no answer. */
   oldKeys: Readonly<Record<'due' | 'read' | 'lost', number>>;
   /** Why the step has not come to its end. `isOutage`: the nodes did not start, or took no write although all were up. Absent: it has. */
@@ -40,10 +44,11 @@ const deeds: Readonly<Record<QuorumPhase, readonly [done: string, missed: string
 };
 
 /** For example `n1, n2, n3 were enough for a new round, although they are no phase-1 quorum`. Pure. */
-export function probeText({ phase, nodes, isQuorum, hasWorked }: QuorumProbe): string {
+export function probeText({ phase, nodes, isQuorum, hasWorked, afterMs }: QuorumProbe): string {
   const deed = deeds[phase][hasWorked ? 0 : 1].replace(/^were/, nodes.length === 1 ? 'was' : 'were');
   const are = nodes.length === 1 ? 'it is' : 'they are';
-  return `${nodes.join(', ')} ${deed}, although ${are} ${isQuorum ? 'a' : 'no'} ${phaseNames[phase]} quorum`;
+  const when = afterMs === undefined ? '' : ` after ${Math.round(afterMs / 1000)} s alone`;
+  return `${nodes.join(', ')} ${deed}${when}, although ${are} ${isQuorum ? 'a' : 'no'} ${phaseNames[phase]} quorum`;
 }
 
 /** How many nodes a phase needs, as far as the probes show. Null: they do not show that limit. */

@@ -8,6 +8,7 @@ import { moveBetween } from './move-between.ts';
 import { OldKeys, rewriteKeys } from './old-keys.ts';
 import { probeFast } from './probe-fast.ts';
 import { type Probing, probeLeaders } from './probe-leaders.ts';
+import { longOutage, probeLongOutage } from './probe-long-outage.ts';
 import { probeProposers, probeRoundTrips } from './probe-proposers.ts';
 import { Station } from './station.ts';
 
@@ -104,11 +105,12 @@ export class WholeChange {
     const probes: QuorumProbe[] = [];
     let oldKeys = { due: 0, read: 0, lost: 0 };
     let failure: MeasuredStep['failure'];
+    let watchedMs: number | undefined;
     try {
       if (place !== this.#place) await this.#move(place, station);
       stage.clients.begin();
       oldKeys = { ...oldKeys, due: this.#oldKeys.due };
-      await this.#measure({
+      watchedMs = await this.#measure({
         stage,
         station,
         holders: this.#oldKeys.holders.filter((node) => station.nodes.includes(node)),
@@ -129,7 +131,13 @@ export class WholeChange {
       stage.clients.end();
     }
     const about = { quorums: station.setting.quorums, voters: station.voters.length, isBack: this.#isBack };
-    const step = { ...about, probes, oldKeys, ...(failure && { failure }) };
+    const step = {
+      ...about,
+      probes,
+      oldKeys,
+      ...(watchedMs !== undefined && { watchedMs }),
+      ...(failure && { failure }),
+    };
     this.#steps.push(step);
     onStep(step);
     return step;
@@ -156,7 +164,16 @@ export class WholeChange {
     if (!effective) throw outage(evidence);
   }
 
-  async #measure(probing: Probing): Promise<void> {
+  /** Returns the time for which too few nodes were watched. */
+  async #measure(probing: Probing): Promise<number> {
+    await this.#probeQuorums(probing);
+    // A calm change only follows one with faults, which has had its long outage.
+    if (this.#parts.isRealTime || this.#isBack || this.fault.variant === 'calm') return probing.stage.answerMs;
+    await probeLongOutage(probing);
+    return longOutage.watchMs;
+  }
+
+  async #probeQuorums(probing: Probing): Promise<void> {
     const { way, cluster, isRealTime } = this.#parts;
     // Only in virtual time does a message take a known time.
     const gate = isRealTime ? undefined : cluster.gate;

@@ -30,6 +30,7 @@ ${measuredStepsSection(certificate.measuredSteps ?? [])}
 ${givesSteps(certificate, answer) && stepsSection(certificate)}
 ${certificate.safety === 'safe' && gainSection(certificate, link)}
 ${evidenceSections(certificate, answer, link)}
+${certificate.watchedOutages !== undefined && markup`<h2>Long outages</h2><p>${certificate.watchedOutages} Nodes that give up a quorum later than that are not noticed.</p>`}
 ${proofSection(certificate)}
 ${reproduceSection(certificate)}`,
   );

@@ -113,6 +113,8 @@ export type Certificate = Readonly<{
   measuredSteps?: readonly CertifiedStep[];
   /** What the scenes on nodes with today's and the new quorums have put at stake, as sentences. Absent: no such scenes were played. */
   mixedScenes?: string;
+  /** For how long too few nodes were watched in each environment, as a sentence. Absent: they were not. */
+  watchedOutages?: string;
   safety: QuorumExamination['safety'];
   /** Why the candidate is unsafe or undecided; null if it is safe. */
   objection: string | null;

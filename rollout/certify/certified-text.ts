@@ -40,6 +40,7 @@ export function certifiedText({ certificate, answer, page }: Certified): string 
       { items: sentences },
       identityPart(certificate),
       ...stepParts(certificate.measuredSteps ?? []),
+      { label: 'Outages', items: isRed ? [] : [certificate.watchedOutages ?? []].flat(), itemsMin: 0 },
       ...softwareFindingsParts(certificate),
       runbookPart(certificate, answer),
       { label: 'Warning', items: warnings },

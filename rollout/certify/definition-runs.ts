@@ -205,7 +205,7 @@ export class DefinitionRuns {
     const hasTime = this.#leftMs() > aroundRunMs + spareTimeFactor * (leftBeforeMs - this.#leftMs());
     if (today !== null && this.rows.today.length === 0 && whole !== 'contradicted' && hasTime) {
       const sayToday = (line: string): void => say(`measuring today's quorums: ${line}`);
-      const measurement = { ...this.#measurementOf(today, seed), say: sayToday };
+      const measurement = { ...this.#measurementOf(today, seed), isBrief: true, say: sayToday };
       this.rows.today = await measureCrashes(measurement, {
         hasLeader: this.target.hasLeader,
         needs: this.phases?.needs ?? null,

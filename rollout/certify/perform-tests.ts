@@ -25,6 +25,7 @@ import type { TrialOutcome } from './trial-outcome.ts';
 import { unsafeNeighbours } from './unsafe-neighbours.ts';
 import { inSimulator } from './usual-environment.ts';
 import { picksOf, picksSentence } from './wanted-picks.ts';
+import { watchedText } from './watched-outages.ts';
 import { whyUnchanged } from './way-of-change.ts';
 
 /** After this share of the time limit, the other tests come before further scenes. */
@@ -90,7 +91,7 @@ class Certification {
       await Promise.allSettled(work);
       throw error;
     });
-    return this.#conclude([...ofMain, ...(ofReal === null ? [] : [ofReal])], evidence);
+    return this.#conclude(ofMain, ofReal, evidence);
   }
 
   #nameOf({ where }: DefinitionRuns): string {
@@ -198,7 +199,8 @@ class Certification {
     return evidence;
   }
 
-  async #conclude(first: readonly TestedChange[], gathered: Evidence): Promise<Tested> {
+  async #conclude(ofMain: readonly TestedChange[], ofReal: TestedChange | null, gathered: Evidence): Promise<Tested> {
+    const first = ofReal === null ? ofMain : [...ofMain, ofReal];
     const { main, real, planned, whyNoChange } = this.#parts;
     const { candidate, today, settings } = this.#request;
     const { target, hunts } = main;
@@ -231,6 +233,10 @@ class Certification {
     const lacksPrice = this.#isChange && evidence.paths.length === 0 && failuresIn(trials)[0]?.blame?.on === 'today';
     const latePaths = (lacksPrice ? await main.measure(today) : null) ?? [];
     const mixedScenes = mixedScenesText(planned.mixings, tests);
+    const watchedOutages = watchedText([
+      { where: main.where, rows: main.rows.candidate, steps: ofMain[0]?.steps ?? [] },
+      { where: real?.where ?? '', steps: ofReal?.steps ?? [] },
+    ]);
     const isSame = quorumsArgument(today) === quorumsArgument(candidate);
     const where = [main, real].flatMap((runs) => runs?.where ?? []).join(' and ');
     return {
@@ -248,6 +254,7 @@ class Certification {
       ...(steps.length > 0 && { measuredSteps: steps.map(certifiedStep) }),
       ...(this.#isChange && { performedChange: this.#changeText(changes, trials), isChangePerformed: hasChangePassed }),
       ...(mixedScenes !== '' && { mixedScenes }),
+      ...(watchedOutages !== '' && { watchedOutages }),
     };
   }
 

@@ -12,6 +12,13 @@ const numberWords = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seve
 
 /** What a row that contradicts its prediction has shown, such as `writes stopped with two of three nodes, although R is 1`. Pure. */
 export function contradictionText(
+  row: Pick<AvailabilityRow, 'path' | 'killed' | 'predicted' | 'measured' | 'late'>,
+  system: QuorumSystem,
+): string {
+  return `${row.late === undefined ? '' : 'after a long outage, '}${seenText(row, system)}`;
+}
+
+function seenText(
   { path, killed, predicted, measured }: Pick<AvailabilityRow, 'path' | 'killed' | 'predicted' | 'measured'>,
   system: QuorumSystem,
 ): string {

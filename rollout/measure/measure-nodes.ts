@@ -26,6 +26,8 @@ type CrashMeasurement = ClustersRequest &
     system: QuorumSystem;
     /** The rows of an earlier measurement. The crash trials of a path are not repeated if they all agreed. */
     earlierRows?: readonly AvailabilityRow[];
+    /** Whether only the figures matter, so that no long outage is watched (default: false). */
+    isBrief?: boolean;
   }>;
 
 type NodesMeasurement = CrashMeasurement &
@@ -47,8 +49,10 @@ export async function measureNodes(request: NodesMeasurement): Promise<MeasureRe
   const { test, system, environment, model: { settable = 'sizes' } = {} } = request;
   const { hasLeader } = request.traits;
   const clusters = new FreshClusters(request);
+  // With a leader, the paths of the two phases leave the same nodes, and watch the long outages.
+  const ofTrials = { ...request, isBrief: hasLeader && settable === 'sizes' };
   // The main figure comes first, in case the time runs out. A new leader needs both phases, whatever other writes need.
-  const crashed = await trialsOn(clusters, request, { path: 'leaderCrashed', hasLeader, needs: 'phase2', before: [] });
+  const crashed = await trialsOn(clusters, ofTrials, { path: 'leaderCrashed', hasLeader, needs: 'phase2', before: [] });
   const hasWorked = crashed.length === 0 || crashed.some(({ killed }) => killed !== null);
   const isFragile = stopsAtOneCrash(crashed, system);
   const measure = settable === 'sizes' ? measurePaths : measureWeights;
@@ -59,8 +63,8 @@ export async function measureNodes(request: NodesMeasurement): Promise<MeasureRe
   const rows = [...paths.rows, ...crashed];
   // The only proposer cannot be replaced. But if it repeats phase 1, it needs the same quorums as a new one.
   if (crashed.length === 0 && habits.needs !== 'phase2')
-    rows.push(...(await trialsOn(clusters, request, { ...habits, path: 'leaderCrashed', before: rows })));
-  if (hasWorked) rows.push(...(await trialsOn(clusters, request, { ...habits, path: 'leaderAlive', before: rows })));
+    rows.push(...(await trialsOn(clusters, ofTrials, { ...habits, path: 'leaderCrashed', before: rows })));
+  if (hasWorked) rows.push(...(await trialsOn(clusters, ofTrials, { ...habits, path: 'leaderAlive', before: rows })));
   return {
     version: 1,
     system: systemJson(system),
@@ -99,12 +103,14 @@ export function stopsAtOneCrash(rows: readonly AvailabilityRow[], system: Quorum
 
 async function trialsOn(
   clusters: FreshClusters,
-  { system, earlierRows = [] }: CrashMeasurement,
+  { system, earlierRows = [], isBrief = false }: CrashMeasurement,
   search: Omit<CrashSearch, 'system'>,
 ): Promise<readonly AvailabilityRow[]> {
   const earlier = earlierRows.filter(({ path }) => path === search.path);
   if (outcomeOf(withoutViolations(earlier)) === 'agrees') return earlier;
-  return crashTrials({ ...search, system }, (trial) => clusters.observe({ ...trial, quorums: systemJson(system) }));
+  return crashTrials({ ...search, system }, (trial) =>
+    clusters.observe({ ...trial, isBrief, quorums: systemJson(system) }),
+  );
 }
 
 /** For software with one quorum for both phases, the crash trials show everything but a smallest quorum of unequal nodes. */
@@ -197,7 +203,10 @@ async function observeWrites(system: QuorumSystem, hasLeader: boolean, observe: 
   const hasStopped = writes[0]?.agrees === false && writes[0].isViolation !== true;
   const second = hasLeader && (hasStopped || claimedPhases(writes)?.isForEach === true) ? await tryBoth() : null;
   if (second !== null && isFinal(second)) return second;
-  return { writes, needsBoth: false, seen: [...((first ?? second)?.seen ?? []), ...writes] };
+  const ofBoth = (first ?? second)?.seen ?? [];
+  // Nodes that need both phases at first, and only one after a long outage, fit neither case.
+  const isLate = hasStopped && ofBoth.some(({ late }) => late !== undefined);
+  return { writes: isLate ? ofBoth : writes, needsBoth: false, seen: [...ofBoth, ...writes] };
 }
 
 /**
@@ -222,8 +231,8 @@ async function probePhases({ system, testWith }: NodesMeasurement, observe: Obse
     throw error;
   }
   const quorums = systemJson(probe);
-  const rows = await observe({ quorums, path: 'bothPhases' }, test);
+  const rows = await observe({ quorums, path: 'bothPhases', isBrief: true }, test);
   if (rows.at(-1)?.withoutPhase1?.hasStopped !== false) return rows;
-  const change = await observe({ quorums, path: 'leaderChange' }, test);
+  const change = await observe({ quorums, path: 'leaderChange', isBrief: true }, test);
   return change.length > 0 && change.every(({ agrees }) => agrees === true) ? rows : [];
 }

@@ -43,9 +43,13 @@ export type AvailabilityRow = Readonly<{
   hasProgress?: boolean;
   /** The time until the first write after the kill. Only for a `WritePath`. */
   resumedAfterMs?: number;
+  /** The time for which no progress was seen, where none may happen. */
+  watchedMs?: number;
+  /** What the nodes did only after a long outage. Absent: nothing. */
+  late?: 'write' | 'leader';
   /** Null: the path could not be measured. */
   agrees: boolean | null;
-  /** Whether `measured` tells of a crash, an alarm or a failed assertion (default: false). */
+  /** Whether `measured` tells of a crash, an alarm, a failed assertion or a quorum that was given up (default: false). */
   isViolation?: boolean;
   /** Whether the cluster has failed before any kill (default: false). */
   hasFailedEarly?: boolean;

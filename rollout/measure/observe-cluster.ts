@@ -2,12 +2,13 @@ import { join } from 'node:path';
 import type { ClaimFacts } from '#definitions';
 import { OperatingError, SystemClock } from '#foundation';
 import { nodeFailures, workloadOfRun } from '#harness/judge';
-import type { PlannedTest, RunPlan } from '#harness/plan';
+import { type PlannedTest, type RunPlan, traitsOf } from '#harness/plan';
 import { FileRecorder, SteadyLoad } from '#harness/run';
 import { type StoredRun, storeJson } from '#harness/stored';
 import type { BuiltImages, Cluster, Environment, System } from '#interfaces';
-import { type AddFault, FaultActions } from '#nemesis';
+import { type AddFault, FaultActions, longOutage } from '#nemesis';
 import { parseQuorumSystem } from '#quorums';
+import { givenUpQuorum } from './given-up-quorum.ts';
 import { type CrashTrial, observeCrashes } from './observe-crashes.ts';
 import { observeFast } from './observe-fast.ts';
 import { type LatencyObservation, observeLatency } from './observe-latency.ts';
@@ -15,8 +16,8 @@ import { type ObservedRow, observeClassic, observeLeaderChange } from './observe
 import { observeBothPhases } from './observe-phases.ts';
 import { ObservedCluster } from './observed-cluster.ts';
 
-/** What one cluster of a measurement has to show. Plain data, because a simulated controller reads it from the plan. */
-export type Observation = Readonly<{ quorums: object }> &
+/** What one cluster of a measurement has to show. Plain data, because a simulated controller reads it from the plan. `isBrief`: no long outage is watched (default: false). */
+export type Observation = Readonly<{ quorums: object; isBrief?: boolean }> &
   (
     | Readonly<{ path: 'fast'; predicted: ObservedRow['predicted'] }>
     | Readonly<{ path: 'classic' | 'leaderChange' | 'bothPhases' }>
@@ -66,6 +67,7 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
     const addFault: AddFault = (fault) => new FaultActions({ cluster, recorder, signal }).add('measure', fault);
     const seen = { status: cluster.status.bind(cluster), unexpectedExits: () => cluster.unexpectedExits() };
     observed = new ObservedCluster({ nodes, roles, clock, addFault, ...seen }, load, signal, hasLeader);
+    if (observation.isBrief !== true) observed.watchMs = traitsOf(plan.environment).isVirtual ? longOutage.watchMs : 0;
     if ('crashes' in observation) return await observeCrashes(quorums, observed, observation);
     if (observation.path === 'latency')
       return await observeLatency(observation, { observed, cluster, load, addFault, signal });
@@ -110,7 +112,8 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
     );
     rows = await observe(cluster).catch(failedRows);
     const failures = signal.aborted ? [] : await nodeFailures(cluster, { profile, directory }, signal);
-    rows = [...failures.slice(0, 1).map(violated), ...rows];
+    const givenUp = rows.flatMap((row) => givenUpQuorum(row, quorums, { hasLeader, path: observation.path }) ?? []);
+    rows = [...[...givenUp, ...failures].slice(0, 1).map(violated), ...rows];
   } catch (error) {
     rows = failedRows(error);
   }

@@ -1,7 +1,7 @@
 import { OperatingError } from '#foundation';
 import { nodeNames, nodeSetOf, type QuorumSystem, usesFastRounds, writesSurvive, writesTest } from '#quorums';
 import type { WritePath } from './measure-results.ts';
-import { holds, type ObservedRow, patience, rowOf } from './observe-paths.ts';
+import { holds, type ObservedRow, patience, rowOf, watchedRow } from './observe-paths.ts';
 import type { ObservedCluster, WaitResult } from './observed-cluster.ts';
 import { orderOfDeath } from './order-of-death.ts';
 
@@ -102,11 +102,11 @@ async function observeWrites(system: QuorumSystem, cluster: ObservedCluster, tri
   const promisedMs = trial.isHasty === true ? hastyWaitMs : patience.progressMs;
   const waitMs = Math.max(isPromised ? promisedMs : patience.noProgressMs, trial.slowestMs * patience.factor);
   const first = await cluster.writes(waitMs);
-  const rowWith = ({ isSeen, sentence }: WaitResult): ObservedRow => {
-    const { firstExit } = cluster;
-    return rowOf(cluster, predicted, { isSeen, sentence: firstExit === null ? sentence : `${sentence}; ${firstExit}` });
-  };
-  if (first.isSeen !== true || predicted === 'no progress') return rowWith(first);
+  const withExit = (row: ObservedRow): ObservedRow =>
+    cluster.firstExit === null ? row : { ...row, measured: `${row.measured}; ${cluster.firstExit}` };
+  const rowWith = (seen: WaitResult): ObservedRow => withExit(rowOf(cluster, predicted, seen));
+  if (predicted === 'no progress') return withExit(await watchedRow(cluster, first));
+  if (first.isSeen !== true) return rowWith(first);
   const lasted = await cluster.lastingWrites(waitMs, isPromised ? promisedWrites : undefined);
   const stop = `writes stopped after ${lasted.writes + 1}`;
   const sentence = lasted.hasStopped ? stop : `${first.sentence}, then ${lasted.writes} more`;

@@ -1,13 +1,13 @@
 import { OperatingError } from '#foundation';
 import { nodeNames, nodeSetOf, pathTest, type QuorumPath, type QuorumSystem, usesFastRounds } from '#quorums';
 import type { AvailabilityRow } from './measure-results.ts';
-import type { ObservedCluster, WaitResult } from './observed-cluster.ts';
+import type { ObservedCluster, Sign, WaitResult } from './observed-cluster.ts';
 import type { WriteTimes } from './write-times.ts';
 
 /** A row without the columns that all rows of a path share. `times`: only in a measurement of the latency. */
 export type ObservedRow = Omit<AvailabilityRow, 'path' | 'survives'> & Readonly<{ times?: WriteTimes }>;
 
-/** Limits of a wait. Progress that must not happen is awaited `factor` times as long as the progress before it took. */
+/** Limits of a wait. Progress that must not happen is awaited under load `factor` times as long as the progress before it took. */
 export const patience = { progressMs: 30_000, noProgressMs: 5000, factor: 3 } as const;
 
 /** Keeps the leader and a smallest classic quorum, and then kills one more node. `seeksWindow`: without a phase-1 quorum, writes have to last. */
@@ -31,7 +31,7 @@ export async function observeClassic(
   };
   if (first.agrees !== true) return [first];
   await cluster.keepOnly(tooFew(system, ['classic', 'fast'], cluster.alive, leader));
-  return [first, rowOf(cluster, 'no progress', await cluster.writes(longerThan(survived)))];
+  return [first, await watchedRow(cluster, await cluster.writes(longerThan(survived)))];
 }
 
 /** Keeps a smallest phase-1 quorum without the leader, and then kills the new leader. */
@@ -42,19 +42,21 @@ export async function observeLeaderChange(
   const old = await cluster.settledLeader(patience.progressMs);
   const others = cluster.alive.filter((node) => node !== old);
   // Some systems call a candidate the leader. So a write is the better proof, where only a leader can perform it.
+  const sign = (): Sign =>
+    holds(system, 'classic', cluster.alive) && !holds(system, 'fast', cluster.alive) ? 'write' : 'leader';
   const newLeader = (timeoutMs: number): Promise<WaitResult> =>
-    holds(system, 'classic', cluster.alive) && !holds(system, 'fast', cluster.alive)
-      ? cluster.writes(timeoutMs)
-      : cluster.leader(timeoutMs);
+    sign() === 'write' ? cluster.writes(timeoutMs) : cluster.leader(timeoutMs);
+  const noLeader = async (timeoutMs: number): Promise<ObservedRow> =>
+    watchedRow(cluster, await newLeader(timeoutMs), sign());
   if (others.length === cluster.alive.length) {
     // The proposers are nodes of their own, and there may be no third one. So only the missing progress is measured.
     if (cluster.proposers.length < 2) return [];
     await cluster.keepOnly(tooFew(system, ['leaderChange'], others, old), { proposers: [old] });
-    return [rowOf(cluster, 'no progress', await newLeader(patience.progressMs / 2))];
+    return [await noLeader(patience.progressMs / 2)];
   }
   if (!holds(system, 'leaderChange', others)) {
     await cluster.keepOnly(others);
-    return [rowOf(cluster, 'no progress', await newLeader(patience.progressMs / 2))];
+    return [await noLeader(patience.progressMs / 2)];
   }
   await cluster.keepOnly(smallest(system, ['leaderChange'], others, null));
   const survived = await newLeader(patience.progressMs);
@@ -73,7 +75,7 @@ export async function observeLeaderChange(
     return [first, rowOf(cluster, 'no progress', { isSeen: null, sentence: error.message })];
   }
   await cluster.keepOnly(cluster.alive.filter((node) => node !== next));
-  return [first, rowOf(cluster, 'no progress', await newLeader(longerThan(survived)))];
+  return [first, await noLeader(longerThan(survived))];
 }
 
 /** The nodes to keep, with the leader: a smallest fast quorum, or one node fewer. */
@@ -97,6 +99,17 @@ export function rowOf(
     measured: sentence,
     agrees: isSeen === null ? null : predicted === 'either' || isSeen === (predicted === 'progress'),
     ...(isSeen !== null && { hasProgress: isSeen }),
+  };
+}
+
+/** The row of progress that must not happen. If the `first` wait has seen none, the watch goes on. */
+export async function watchedRow(cluster: ObservedCluster, first: WaitResult, sign?: Sign): Promise<ObservedRow> {
+  const seen = await cluster.keepWatching(first, sign);
+  const isWatched = cluster.watchMs !== null && cluster.alive.length > 0;
+  return {
+    ...rowOf(cluster, 'no progress', seen),
+    ...(seen.isSeen === false && isWatched && { watchedMs: Math.round(seen.afterMs) }),
+    ...(seen.late !== undefined && { late: seen.late }),
   };
 }
 

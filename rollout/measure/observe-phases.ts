@@ -1,5 +1,5 @@
 import { nodeNames, type QuorumSystem } from '#quorums';
-import { holds, type ObservedRow, patience, rowOf, smallest } from './observe-paths.ts';
+import { holds, type ObservedRow, patience, rowOf, smallest, watchedRow } from './observe-paths.ts';
 import type { LastingWrites, ObservedCluster } from './observed-cluster.ts';
 
 /** Enough to bring a proposer into its steady state, and to show its habits in the claims. */
@@ -31,9 +31,10 @@ export async function observeBothPhases(
   }
   await cluster.keepOnly(living, { holdsClients: true });
   const lasted = await cluster.lastingWrites(patience.noProgressMs);
+  const last = await watchedRow(cluster, lasted);
   return [
     first,
-    { ...rowOf(cluster, 'no progress', lasted), ...(lasted.isSeen !== null && { withoutPhase1: countOf(lasted) }) },
+    { ...last, ...(lasted.isSeen !== null && last.late === undefined && { withoutPhase1: countOf(lasted) }) },
   ];
 }
 

@@ -2,11 +2,14 @@ import { OperatingError } from '#foundation';
 import { waitOnClock } from '#harness/cluster';
 import type { SteadyLoad } from '#harness/run';
 import type { ActiveFault, BasicFault, Cluster } from '#interfaces';
-import { type AddFault, clientNodes, votingNodes } from '#nemesis';
+import { type AddFault, clientNodes, longOutage, votingNodes } from '#nemesis';
 import { namesInWords } from './measure-results.ts';
 
-/** What a wait for progress saw. `isSeen` is null if the wait proves nothing. */
-export type WaitResult = Readonly<{ isSeen: boolean | null; afterMs: number; sentence: string }>;
+/** What a wait for progress saw. `isSeen` is null if the wait proves nothing. `late`: what was seen only after a long outage. */
+export type WaitResult = Readonly<{ isSeen: boolean | null; afterMs: number; sentence: string; late?: Sign }>;
+
+/** What shows progress. */
+export type Sign = 'write' | 'leader';
 
 /** What a long wait saw. `isSeen` is true only if the writes never stopped. */
 export type LastingWrites = WaitResult & Readonly<{ writes: number; hasStopped: boolean }>;
@@ -26,6 +29,8 @@ const statusTimeoutMs = 1000;
 const steadyMs = 1000;
 /** After these, a proposer has taken over the keys in use, if it does that. */
 const settlingWrites = 10;
+/** In a long outage, the clients work for this time between two looks. */
+const burstMs = 300;
 
 /**
  * A cluster under load whose nodes are never restarted. So it also suits systems that keep nothing on disk. Without a leader, all
@@ -35,6 +40,8 @@ export class ObservedCluster {
   readonly hasLeader: boolean;
   /** Whether waits go on after a node has ended by itself. */
   toleratesExits = false;
+  /** The time for which `keepWatching` goes on. Null: this cluster is not there to watch an outage. */
+  watchMs: number | null = null;
   readonly #cluster: MeasuredCluster;
   readonly #load: ObservedLoad;
   readonly #signal: AbortSignal;
@@ -207,6 +214,35 @@ export class ObservedCluster {
     return leader === undefined
       ? { isSeen: false, afterMs, sentence: `nobody led in ${seconds(afterMs)}` }
       : { isSeen: true, afterMs, sentence: `${leader} led after ${seconds(afterMs)}` };
+  }
+
+  /** Goes on with a wait that has seen no progress, until `watchMs` are over. Few operations begin meanwhile. */
+  async keepWatching(first: WaitResult, sign: Sign = 'write'): Promise<WaitResult> {
+    const watchMs = this.watchMs ?? 0;
+    if (first.isSeen !== false || first.afterMs >= watchMs || this.#alive.length === 0) return first;
+    const { clock } = this.#cluster;
+    const counts = this.#load.countFromNow(this.#alive);
+    const startNs = clock.nowNs() - first.afterMs * 1e6;
+    const byLeader = sign === 'leader' && this.hasLeader;
+    let { afterMs } = first;
+    for (let leaders: readonly string[] = []; afterMs < watchMs; ) {
+      this.#load.isHeld = true;
+      await clock.sleep(longOutage.lookEveryMs - burstMs, this.#signal);
+      this.#load.isHeld = false;
+      await clock.sleep(burstMs, this.#signal);
+      const before = leaders;
+      leaders = byLeader ? await this.#leaders() : [];
+      afterMs = (clock.nowNs() - startNs) / 1e6;
+      // Some systems call a candidate the leader for a moment.
+      const leader = leaders.find((node) => before.includes(node));
+      if (leader !== undefined)
+        return { isSeen: true, afterMs, late: 'leader', sentence: `${leader} led after ${seconds(afterMs)}` };
+      if (!byLeader && counts().written > 0)
+        return { isSeen: true, afterMs, late: 'write', sentence: `a write succeeded after ${seconds(afterMs)}` };
+    }
+    const nothing = byLeader ? 'nobody led' : 'no write succeeded';
+    const operations = byLeader ? '' : ` (${counts().invoked} operations)`;
+    return { isSeen: false, afterMs, sentence: `${nothing} in ${seconds(afterMs)}${operations}` };
   }
 
   /** Returns the time that it took. @throws OperatingError NODE_EXITED, because then fewer nodes were up than planned */
