@@ -1,8 +1,6 @@
-import { accountOf } from '#harness/judge';
 import { type Blame, blameOf, type Repeat, sharedBlame, unknownBlame } from './blame.ts';
 import type { Trial } from './certificate.ts';
-import { failsAlike, failuresIn, isCleared, isLesserFailure } from './failures.ts';
-import { missingProofs, type Proofs, testedEvidence } from './proofs.ts';
+import { failsAlike, failuresIn, isLesserFailure } from './failures.ts';
 
 type RunOfToday = Pick<Trial, 'verdict' | 'violations' | 'directory'>;
 
@@ -13,7 +11,7 @@ export type Blaming = Readonly<{
   isTodayAssumed: boolean;
   /** The runs with today's quorums that were made for other purposes. */
   runsOfToday: readonly RunOfToday[];
-  /** Whether the change itself has passed its test. Only then can it be told from a stall or a loss that today's quorums have too (default: false). */
+  /** Whether the change itself has passed its test. Only then can it be told from a stall that today's quorums have too (default: false). */
   hasChangePassed?: boolean;
   /** Null: this test cannot be repeated. */
   repeatOf(failed: Trial): Repeat<Trial> | null;
@@ -30,7 +28,7 @@ export function nothingCompared(): Compared {
 }
 
 /**
- * Says for each kind of failure whether the change is to blame. After wrong data that counts, the other failures get no runs. The comparison runs the
+ * Says for each kind of failure whether the change is to blame. After wrong data, the other failures get no runs. The comparison runs the
  * new quorums too, and each such run with a failure or a complaint is added to the trials.
  */
 export async function blamedTrials(
@@ -69,15 +67,10 @@ export async function blamedTrials(
   for (const failed of failures.every(isLesserFailure) ? richestFirst : failures) {
     if (knownBlame(failed) === undefined)
       blames.push({ failed, blame: blaming.withoutRuns ?? (await blameByRuns(failed)) });
-    const isOld = blaming.hasChangePassed === true && knownBlame(failed)?.on === 'today';
-    if (!isLesserFailure(failed) && !isOld) break;
+    if (!isLesserFailure(failed)) break;
   }
   const added = runs.candidate.filter(({ verdict, complaint }) => verdict === 'invalid' || complaint !== undefined);
-  // Wrong data must be reported, also if only today's quorums have shown it.
-  const onlyToday = runs.today.filter(
-    (run) => run.verdict === 'invalid' && !isLesserFailure(run) && !trials.some((trial) => failsAlike(trial, run)),
-  );
-  return [...trials, ...added, ...(blaming.hasChangePassed === true ? onlyToday : [])].map((trial) => {
+  return [...trials, ...added].map((trial) => {
     const blame = knownBlame(trial);
     if (blame === undefined) return trial;
     if (blaming.isTodayAssumed) return { ...trial, blame: withoutToday(blame) };
@@ -85,13 +78,13 @@ export async function blamedTrials(
   });
 }
 
-/** Only a run with today's quorums can clear a failure. If those are the new ones, there is no such run, and no change to clear. */
+/** Only a run with today's quorums can clear a failure, and none clears wrong data. If those are the new ones, there is no such run, and no change to clear. */
 function withClearance(blame: Blame, trial: Trial, runsOfToday: readonly Trial[], hasChangePassed: boolean): Blame {
   if (!runsOfToday.some((run) => failsAlike(run, trial))) return blame;
-  if (!isLesserFailure(trial)) return hasChangePassed ? { ...blame, isCleared: true } : blame;
+  if (!isLesserFailure(trial)) return blame;
   const stillCounts = (why: string): Blame => ({ ...blame, sentence: `${blame.sentence} It still counts, ${why}.` });
   const worse = runsOfToday.find((run) => run.verdict === 'invalid' && !isLesserFailure(run));
-  if (worse !== undefined && !hasChangePassed)
+  if (worse !== undefined)
     return stillCounts(`because a run with them had a worse failure: ${worse.sentence.replace(/\.$/, '')}`);
   if (trial.hasOnlyCrashes !== true)
     return hasChangePassed ? { ...blame, isCleared: true } : stillCounts('because no run of the change has passed');
@@ -106,14 +99,4 @@ function withClearance(blame: Blame, trial: Trial, runsOfToday: readonly Trial[]
 function withoutToday(blame: Blame): Blame {
   if (blame.on !== 'today') return unknownBlame("name today's quorums with --today to find out");
   return { ...blame, on: 'unknown', sentence: 'Majorities have this bug too, so it does not need these quorums.' };
-}
-
-/** Wrong data that today's quorums have too stands beside the answer only if it has kept no test from passing. Pure. */
-export function withCountedLosses(trials: readonly Trial[], proofs: Proofs): readonly Trial[] {
-  if (missingProofs(accountOf(testedEvidence(proofs, trials))).length === 0) return trials;
-  return trials.map((trial) => {
-    if (trial.blame === undefined || !isCleared(trial) || isLesserFailure(trial)) return trial;
-    const sentence = `${trial.blame.sentence} It still counts, because it may hide a loss that the change causes.`;
-    return { ...trial, blame: { ...trial.blame, sentence, isCleared: false } };
-  });
 }

@@ -203,7 +203,7 @@ type Judged = Pick<
 const answerWords = { valid: 'NO OBJECTION FOUND', invalid: 'DO NOT', unknown: 'NOT ENOUGH EVIDENCE' } as const;
 
 /**
- * The answer to the change request, with the strongest reason. Only a failure that today's quorums have shown too is no objection. A bug
+ * The answer to the change request, with the strongest reason. Only a crash, an alarm or a stall that today's quorums have shown too is no objection. A bug
  * that the definition lists as known is one. Pure. `lostText` names the paths that the loss of a zone stops.
  */
 export function answerOf(certificate: Judged, lostText: string | null): Answer & Pick<Certificate, 'account'> {

@@ -187,9 +187,9 @@ export function missingScenes(evidence: Evidence, { setting }: Pick<EvidenceRule
   return why && `${why}; read the reports of their runs, or ${moreTime}`;
 }
 
-/** After wrong data that counts, no further test can find anything worse. */
+/** After wrong data, no further test can find anything worse. */
 export function endsTests(run: TrialOutcome): boolean {
-  return run.verdict === 'invalid' && !isLesserFailure(run) && run.isOld !== true;
+  return run.verdict === 'invalid' && !isLesserFailure(run);
 }
 
 /** Whether each part of the tests has a result. Pure. */

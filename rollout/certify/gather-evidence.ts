@@ -41,8 +41,8 @@ export type Gathering = EvidenceRules &
     measure(): Promise<readonly PathResult[] | null>;
     /** Whether today's quorums have all failures so far too, and none of them is an objection. Absent: no change is tested. */
     areCleared?(evidence: Evidence): Promise<boolean>;
-    /** Whether that may also hold for wrong data and stalls (default: false). */
-    mayClearData?: boolean;
+    /** Whether that may also hold for alarms and stalls (default: false). */
+    mayClearStalls?: boolean;
     onEvidence(soFar: Evidence): void;
     say(line: string): void;
     /** Gets each test of the candidate before its verdict is announced. */
@@ -65,7 +65,7 @@ const shareWithLeader = 3 / 5;
 
 /**
  * Plays the scenes. Then tests the candidate, measures its paths and tries the negative controls, in rounds. A later round repeats only
- * what is missing. The candidate gets the test of the controls in every round in which they do. Wrong data ends the tests, unless it is cleared. They go on after
+ * what is missing. The candidate gets the test of the controls in every round in which they do. Wrong data ends the tests. They go on after
  * a crash or a stall, because that must not hide wrong data.
  */
 export function gatherEvidence(gathering: Gathering): Promise<Evidence> {
@@ -240,17 +240,13 @@ class Gatherer {
     if (this.#isOver() && outcome.verdict !== 'invalid') return;
     for (const trial of trialsOf([{ test, runs: [outcome] }])) gathering.record(trial);
     gathering.say(`${test.what}: ${outcome.verdict}`);
-    const place = runs.push(outcome) - 1;
-    const mayClear = gathering.mayClearData === true;
+    runs.push(outcome);
+    const mayClear = gathering.mayClearStalls === true;
     const isSpoiling = (run: TrialOutcome): boolean =>
       run.hasOnlyCrashes === true || (mayClear && run.verdict === 'invalid');
     if (outcome.verdict !== 'valid' && runs.some(isSpoiling)) this.#spoiled.push({ one, again });
     gathering.onEvidence(this.#evidence);
-    if (isOnlyByVotes(outcome)) return this.#over.abort();
-    if (!endsTests(outcome)) return;
-    if (mayClear && !this.#isOver() && (await gathering.areCleared?.(this.#evidence)) === true)
-      runs[place] = { ...outcome, isOld: true };
-    else this.#over.abort();
+    if (isOnlyByVotes(outcome) || endsTests(outcome)) this.#over.abort();
   }
 
   /** Returns whether the tests should go on. */

@@ -4,7 +4,6 @@ import { traitsOf } from '#harness/plan';
 import { safetySideBySide, usesFastRounds } from '#quorums';
 import { hiddenFastRow } from '../measure/observe-fast.ts';
 import { ruleCounts, untestedRules } from '../rules/staged-rules.ts';
-import { withCountedLosses } from './blamed-trials.ts';
 import type { Trial } from './certificate.ts';
 import { certifiedStep, proofsOfSteps, stepsTogether } from './certified-steps.ts';
 import { Checklist } from './checklist.ts';
@@ -190,7 +189,7 @@ class Certification {
         failedMeasurements(paths ?? []).forEach(record);
         return paths;
       },
-      ...(this.#isChange && { areCleared, mayClearData: hasChangePassed }),
+      ...(this.#isChange && { areCleared, mayClearStalls: hasChangePassed }),
       onEvidence: (soFar) => this.#checklist.update(partsDone(soFar)),
       record,
       say,
@@ -228,7 +227,7 @@ class Certification {
       ...limitsOfTests({ ...planned, ...coverage, runs: main }),
     ];
     const proofs = { wanted: [...wanted, ...limits], shown, ofRuns: summed.evidence };
-    const trials = withCountedLosses(await this.#blamed({ tests, paths: evidence.paths }, hasChangePassed), proofs);
+    const trials = await this.#blamed({ tests, paths: evidence.paths }, hasChangePassed);
     // Wrong data has ended the tests early. If today's quorums have it too, the change may still be made, so its price matters.
     const lacksPrice = this.#isChange && evidence.paths.length === 0 && failuresIn(trials)[0]?.blame?.on === 'today';
     const latePaths = (lacksPrice ? await main.measure(today) : null) ?? [];

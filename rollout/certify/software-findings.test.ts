@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ruleSetting } from '../rules/testing/played-scene.ts';
 import { sharedBlame } from './blame.ts';
-import { type Blaming, blamedTrials, nothingCompared, withCountedLosses } from './blamed-trials.ts';
+import { type Blaming, blamedTrials, nothingCompared } from './blamed-trials.ts';
 import { answerOf, type Trial } from './certificate.ts';
 import { type Evidence, proofsOf, trialsOf } from './evidence.ts';
 import { failuresIn, softwareFindingsIn } from './failures.ts';
@@ -53,7 +53,7 @@ async function certified(nodes: Nodes) {
       return neighbour === null ? { ...ofOutcome, ...next(isHunt ? 'hunt' : 'kills') } : control;
     },
     stop: new AbortController().signal,
-    mayClearData: blaming.hasChangePassed === true,
+    mayClearStalls: blaming.hasChangePassed === true,
     onEvidence: () => {},
     isLate: () => false,
     afterScenes: () => {},
@@ -62,7 +62,7 @@ async function certified(nodes: Nodes) {
     say: () => {},
     record: () => {},
   });
-  const trials = withCountedLosses(await blamed(evidence), proofsOf(evidence, rules));
+  const trials = await blamed(evidence);
   const judged = {
     safety: 'safe',
     objection: null,
@@ -174,14 +174,20 @@ test("a crash is compared with today's quorums only once", async () => {
 describe('after a change that has passed', () => {
   const blaming = { hasChangePassed: true };
 
-  test("wrong data that today's quorums have too stands beside the answer", async () => {
-    expect(await certified({ kills: [lostWrite], today: [lostWrite], blaming })).toMatchObject({
+  test("a stall that today's quorums have too stands beside the answer, unless they also lose data", async () => {
+    const stall = failedTrial(['stuck', 'a stall']);
+    expect(await certified({ kills: [stall], today: [stall], blaming })).toMatchObject({
       answer: green,
-      findings: ['a lost write'],
+      findings: ['a stall'],
+    });
+    expect(await certified({ kills: [panic], today: [both], blaming })).toMatchObject({
+      answer: expect.stringMatching(/^DO NOT: /),
+      blame: expect.stringContaining('a lost write'),
     });
   });
 
   test.each<[string, Nodes]>([
+    ["today's quorums have it too", {}],
     ["today's quorums do not show it", { today: [] }],
     ["today's quorums only crash", { today: always(panic) }],
     ['no run of its test passes', { kills: always(lostWrite) }],

@@ -29,8 +29,6 @@ export type TrialOutcome = Omit<Trial, 'what'> &
     handOvers?: readonly HandOver[];
     /** The steps of a change that it has made. Absent: it made none. */
     steps?: readonly MeasuredStep[];
-    /** Whether today's quorums have its failure too, so that the tests go on (default: false). */
-    isOld?: boolean;
     /** Absent: it played no simulated scenes. */
     cost?: SceneCost;
     /** A violation of safety that does not depend on the declared quorums: in the history, or between the nodes' decisions. */
