@@ -1,7 +1,7 @@
 import { isMailServer } from './choose-entry.ts';
 import { isStore, type SeenService } from './watch-services.ts';
 
-/** The containers that belong to the same system as `first`. The others are side tools, whose crashes are no bugs of that system. Pure. */
+/** The containers that belong to the same system as `first`. The others are side services, which get no faults. Pure. */
 export function systemParts(first: readonly SeenService[], all: readonly SeenService[]): readonly SeenService[] {
   const parts = new Set(first);
   for (const part of parts)

@@ -35,6 +35,7 @@ import { NodeFolders } from './node-folders.ts';
 import { NodeListeners } from './node-listeners.ts';
 import { NodeNotReady } from './node-not-ready.ts';
 import { RefusedCluster } from './refused-cluster.ts';
+import { SideCrashes } from './side-crashes.ts';
 import { StartOrder } from './start-order.ts';
 import { startUnderFaults } from './start-under-faults.ts';
 import { withNodeLog } from './with-node-log.ts';
@@ -134,6 +135,7 @@ class NodeCluster implements Cluster {
   readonly #adminPorts: AdminPorts;
   readonly #assertions: ClusterAssertions;
   readonly #unexpectedExits: UnexpectedExit[] = [];
+  readonly #sideCrashes: SideCrashes;
   readonly #wereReady = new Set<string>();
   readonly #deviations = new Set<string>();
   /** Null until `collect`. */
@@ -157,6 +159,11 @@ class NodeCluster implements Cluster {
     this.lost = resources.lost ?? resources.router?.broken;
     this.#listeners = resources.listeners ?? new NodeListeners();
     this.listen = this.#listeners.listen;
+    this.#sideCrashes = new SideCrashes({
+      clock: this.clock,
+      allowedExits: system.allowedExits ?? [],
+      onCrash: (exit) => void this.#unexpectedExits.push(exit),
+    });
     this.#adminPorts = new AdminPorts(runDirectory);
     this.#members = drivers.map((driver) => this.#member(driver));
     this.#first = this.#members.filter(({ node }) => nodes.includes(node));
@@ -231,6 +238,7 @@ class NodeCluster implements Cluster {
     }
     // A node that restarts may have needed all the others, and the steps above.
     for (const node of this.#first.filter(isOnTrial)) await this.#firstReady(node, stayUp(node, signal), signal);
+    this.#sideCrashes.watch(this.#resources.sideServices ?? []);
   }
 
   connect(node: string): Endpoint {
@@ -321,6 +329,7 @@ class NodeCluster implements Cluster {
     this.#costs?.save(runFiles(this.#parts.runDirectory).costs);
     const restarting = this.#members.filter(({ comesBack }) => comesBack);
     if (restarting.length > 0) await Promise.all(restarting.map(({ lives }) => lives.staysUp(signal)));
+    if (this.#resources.sideServices !== undefined) await this.#sideCrashes.end();
     this.#blocked = await this.blockedAttempts();
     this.#resources.router?.end();
     for (const { driver, offDisk } of this.#members.filter(({ driver }) => driver.processes !== undefined)) {
@@ -344,6 +353,7 @@ class NodeCluster implements Cluster {
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#isRemoved) return;
     this.#costs?.[Symbol.dispose]();
+    void this.#sideCrashes.end();
     if (this.#parts.beforeRemoval !== undefined) await this.#parts.beforeRemoval();
     this.#resources.router?.end();
     await Promise.all(this.#members.map((node) => node.close()));

@@ -21,6 +21,7 @@ import type { LinkSteering } from './injectors/links/steered-link.ts';
 import type { NodeFaultInjectorParts } from './injectors/node-fault-injector.ts';
 import type { NodeFolders } from './node-folders.ts';
 import type { NodeListeners } from './node-listeners.ts';
+import type { SideService } from './side-crashes.ts';
 
 /** A running process. `exited` rejects if the process can no longer be watched. `deviation`: what did not happen as planned. */
 export type Started = Readonly<{ exited: Promise<Exit>; deviation?: string }>;
@@ -137,6 +138,8 @@ export type ClusterResources = Pick<
   Pick<Cluster, 'gate' | 'calls'> &
   Readonly<{
     drivers: readonly NodeDriver[];
+    /** Default: none. */
+    sideServices?: readonly SideService[];
     /** The proxies between nodes; null or absent: there are none. */
     proxies?: ProxyNetwork | null;
     /** How often each node has dialled each other one so far; absent: no proxy sees that. */

@@ -31,7 +31,7 @@ import { containersLabelled, serviceLabel } from './external-containers.ts';
 import { type ComposedNode, ExternalNode, type ExternalNodeParts } from './external-node.ts';
 import { moveContainer } from './move-container.ts';
 import { NodeNetwork } from './node-network.ts';
-import { awaitContainerJob, watchedContainer } from './watched-container.ts';
+import { awaitContainerJob, sideContainer, watchedContainer } from './watched-container.ts';
 
 export type ExternalClusterParts = EngineClusterParts &
   Readonly<{ source: ExternalNodes; readyTimeoutMs: number; announce(line: string): void }>;
@@ -127,7 +127,10 @@ export class ExternalCluster implements ClusterDriver {
     };
     const packets = this.#relayed;
     const relayed = { packets, badLinks: packets?.badLinks ?? null, gate: packets?.gate };
-    return { drivers, links, networks: { silence, ...(!isAttached && { move }) }, ...relayed };
+    const sideServices = [...containers].flatMap(([service, id]) =>
+      system.nodes.includes(service) ? [] : sideContainer(service, docker.getContainer(id), secrets),
+    );
+    return { drivers, sideServices, links, networks: { silence, ...(!isAttached && { move }) }, ...relayed };
   }
 
   async blockedAttempts(): Promise<readonly SeenAttempt[]> {

@@ -4,6 +4,7 @@ import type { Exit, WatchedService } from '#interfaces';
 import { exitOf } from '../docker/container-life.ts';
 import { stampedOutput } from '../docker/container-output.ts';
 import { ruleSet } from '../docker/rule-set.ts';
+import type { SideService } from '../side-crashes.ts';
 import { awaitJob } from './await-job.ts';
 import type { NodeNetwork } from './node-network.ts';
 
@@ -55,6 +56,24 @@ export function watchedContainer(network: NodeNetwork, all: readonly NodeNetwork
       return new Map(Array.from(await network.counters(), ([sender, { passed }]) => [sender, passed]));
     },
     logTail: () => containerLogTail(network.container, secrets),
+  };
+}
+
+/** The container of a service that is no node. */
+export function sideContainer(name: string, container: NodeNetwork['container'], secrets: Secrets): SideService {
+  const watch = async (...[onExit, abortSignal]: Parameters<SideService['watchExits']>): Promise<void> => {
+    for (let isRestarted = true; isRestarted; ) {
+      const { StatusCode } = (await container.wait({ condition: 'next-exit', abortSignal })) as { StatusCode: number };
+      const { Running, Restarting } = (await container.inspect()).State;
+      isRestarted = Running || Restarting;
+      onExit(exitOf(StatusCode), isRestarted);
+    }
+  };
+  return {
+    name,
+    // The watch of the engine tells of a container that is gone, and of an engine that does not answer.
+    watchExits: (onExit, signal) => void watch(onExit, signal).catch(() => undefined),
+    logTail: () => containerLogTail(container, secrets),
   };
 }
 

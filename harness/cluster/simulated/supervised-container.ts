@@ -6,6 +6,7 @@ import { ask, nodePlaces, type RunAs } from '#simulator';
 import { isWithin } from '../compose/mounts.ts';
 import type { ContainerFiles, Recreation } from '../injectors/faulty-node.ts';
 import { logTail } from '../log-file.ts';
+import type { SideService } from '../side-crashes.ts';
 import type { ControllerEvents } from './controller-events.ts';
 import type { CommandSettings, Service, ServiceImage } from './service.ts';
 
@@ -20,7 +21,7 @@ export type Additions = Readonly<{
 const restartMs = { first: 100, last: 60_000, calm: 10_000 } as const;
 
 /** One container in a simulation: its root, its starts, and its restarts by policy. */
-export class SupervisedContainer implements RunningService, WatchedService {
+export class SupervisedContainer implements RunningService, WatchedService, SideService {
   readonly name: string;
   readonly directory: string;
   /** A new container may have another host name and other mounts. */
@@ -42,6 +43,7 @@ export class SupervisedContainer implements RunningService, WatchedService {
   #hasPolicy = true;
   #pauseMs: number = restartMs.first;
   #timer: NodeJS.Timeout | undefined;
+  #onExit: Parameters<SideService['watchExits']>[0] | null = null;
 
   constructor(service: Service, events: ControllerEvents) {
     this.name = service.name;
@@ -51,7 +53,7 @@ export class SupervisedContainer implements RunningService, WatchedService {
     this.#events = events;
     this.#additions = { image: service.image, files: {}, variables: {} };
     // The driver of a node takes this over.
-    events.crashWatchers.set(service.name, (exit) => void (this.#isHeld || this.exits.push(exit)));
+    events.crashWatchers.set(service.name, (exit) => this.#noteExit(exit));
   }
 
   get image(): ServiceImage {
@@ -116,7 +118,7 @@ export class SupervisedContainer implements RunningService, WatchedService {
     this.onStart?.(exited);
     void exited.then((exit) => {
       if (this.exited !== exited) return;
-      if (!this.#isHeld) this.exits.push(exit);
+      this.#noteExit(exit);
       if (!this.#restartsAfter(exit)) return void (this.end = exit);
       this.#pauseMs =
         performance.now() - startedMs > restartMs.calm || this.restarts === 0
@@ -126,6 +128,10 @@ export class SupervisedContainer implements RunningService, WatchedService {
       this.#timer = setTimeout(() => void this.start(words), this.#pauseMs);
     });
     return exited;
+  }
+
+  watchExits(onExit: Parameters<SideService['watchExits']>[0]): void {
+    this.#onExit = onExit;
   }
 
   /** Somebody is about to end it, so it does not start again by itself. */
@@ -200,6 +206,12 @@ export class SupervisedContainer implements RunningService, WatchedService {
       id: this.pathOf('/'),
       volumes: Object.fromEntries(kept.map(({ target }) => [target, this.pathOf(target)])),
     };
+  }
+
+  #noteExit(exit: Exit): void {
+    if (this.#isHeld) return;
+    this.exits.push(exit);
+    this.#onExit?.(exit, this.#restartsAfter(exit));
   }
 
   #restartsAfter(exit: Exit): boolean {

@@ -28,7 +28,7 @@ import {
 import { supervisedNetworks } from './supervised-networks.ts';
 
 /** `clients`: the services that are clients of the nodes. */
-type Members = Pick<ClusterResources, 'drivers' | 'startsFirstAlone' | 'networks'> &
+type Members = Pick<ClusterResources, 'drivers' | 'startsFirstAlone' | 'networks' | 'sideServices'> &
   Readonly<{ clients?: readonly string[] }>;
 
 /** Node n1 has port 20100, and its named ports follow. Adding 10000, as Redis Cluster does, gives no other node's port. */
@@ -177,7 +177,13 @@ async function imageNodes(
     if (hooks !== undefined) return { drivers, networks, clients: await hooks.settle(containers, signal) };
     await Promise.all(drivers.map((driver) => settle(driver, { system, all: drivers, readyTimeoutMs }, signal)));
   }
-  return { drivers, networks, startsFirstAlone: setup.startsFirstAlone };
+  const sideServices = containers.slice(nodes.length);
+  return {
+    drivers,
+    networks,
+    startsFirstAlone: setup.startsFirstAlone,
+    ...(sideServices.length > 0 && { sideServices }),
+  };
 }
 
 function withVariables(service: Service, variables: Readonly<Record<string, string>>): Service {
