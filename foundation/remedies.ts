@@ -74,6 +74,8 @@ export const remedies = {
       'The history was too hard to check. Lower `--concurrency` or `--rate`. For a history file, raise the limits of `check`.',
     brokenCheck:
       'The command of `eventually` has a mistake of its own, such as a missing variable. The message quotes it.',
+    singleUseCheck:
+      'The command of `eventually` runs again at its deadline, so it must not change the system. If it has to, let it wait by itself, and write `within: 0`. If it changes nothing, the harm is real.',
     unsureCheck:
       'Let the command of `eventually` exit with status 1 after a violation, and end it with no pipe. Print notes on standard error.',
     failedSelfTest: 'The history may be too short to show a planted error. Raise `--time-limit` or `--rate`.',

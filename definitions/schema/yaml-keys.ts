@@ -60,7 +60,10 @@ const operationKeys = {
 };
 const eventuallyKeys = {
   command: required(text, 'A shell command, such as `python3 check.py {history}`.'),
-  within: optional(is.seconds(0, 3600), 'The time for which it is repeated until it passes (default: 30).'),
+  within: optional(
+    is.seconds(0, 3600),
+    'The deadline: it is repeated until it passes, and then runs again at this time (default: 30).',
+  ),
 };
 const statuses = list(wholeNumber(300, 599));
 const fileKeys = {

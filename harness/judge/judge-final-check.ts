@@ -59,6 +59,11 @@ export function judgeFinalCheck(seen: SeenFinalCheck | undefined, run: CheckedRu
       `the check itself failed: it ${exitText(last.exit)}${how} (${effort}; see ${output})${said === undefined ? '' : `: ${said}`}`,
     );
   }
+  if (test?.isSingleUse === true)
+    return unknown(
+      `the check passed once, and failed from its next call on, so it may have changed the system itself (see ${output}): ${lines[0]}`,
+      'singleUseCheck',
+    );
   const mistake = ownMistakeOf(lines, test?.first ?? null, run.nodes);
   if (mistake !== null)
     return unknown(
@@ -78,9 +83,7 @@ function passOf(effort: string, lines: readonly string[], test: CheckTest | null
     `The check passed (${effort}).${said}`,
     ...(typeof noticed === 'string' ? [`It can fail: it noticed ${noticed}.`] : []),
     ...(noticed === null ? [`It has never been seen to fail: ${vainSabotage}.`] : []),
-    ...(test?.isSingleUse === true
-      ? ['It failed when it was called again at once, so it was neither sabotaged nor run at its deadline.']
-      : []),
+    ...(test?.isSingleUse === true ? ['It failed when it was called again at once, so it was not sabotaged.'] : []),
   ];
   return {
     checker: finalChecker,

@@ -27,16 +27,16 @@ const piped =
   (check: Check): Check =>
   (seen) => ({ ...check(seen), exit: { code: 0 } });
 
-type Setting = Readonly<{ kept?: readonly number[]; plan?: Partial<CheckedCluster['plan']> }>;
+type Setting = Readonly<{ kept?: readonly number[]; plan?: Partial<CheckedCluster['plan']>; withinMs?: number }>;
 
 /** The verdict of a run in which the store ends with the values `kept`, and the names of all calls. */
-async function judged(check: Check, { kept = written, plan = {} }: Setting = {}) {
+async function judged(check: Check, { kept = written, plan = {}, withinMs = 60_000 }: Setting = {}) {
   let nowMs = 0;
   const stored: number[] = [];
   const calls: string[] = [];
   const finalCheck: NonNullable<System['finalCheck']> = {
     workload: null,
-    withinMs: 60_000,
+    withinMs,
     run: async (_at, { ops, trial = 'final' }) => {
       calls.push(trial);
       const acknowledged = ops.flatMap(({ type, value }) => (type === 'ok' ? Number(value) : []));
@@ -46,7 +46,7 @@ async function judged(check: Check, { kept = written, plan = {} }: Setting = {})
   const nodes = ['n1'];
   const clock = { wallMs: () => 0, nowNs: () => nowMs * 1e6, sleep: async (ms: number) => void (nowMs += ms) };
   const parts: CheckedCluster = {
-    plan: { environment: 'sim', nodes, ...plan },
+    plan: { nodes, ...plan },
     cluster: {
       ...equalNodes(nodes),
       clock,
@@ -107,24 +107,26 @@ test('a check whose status works may print notes, also in a run without sabotage
 });
 
 test.each([
-  ['invalid', 'sim', Number.POSITIVE_INFINITY],
-  ['valid', 'sim', 60_500],
-  ['valid', 'process', Number.POSITIVE_INFINITY],
-])('the verdict is %s in %s, if the check fails from 50 s until %d ms', async (kind, environment, untilMs) => {
+  ['invalid', Number.POSITIVE_INFINITY],
+  ['valid', 60_500],
+])('the verdict is %s if the check fails from 50 s until %d ms', async (kind, untilMs) => {
   const check: Check = ({ nowMs }) => listing(nowMs > 50_000 && nowMs < untilMs ? ['order 1 was shipped twice'] : []);
-  expect((await judged(check, { plan: { environment } })).verdict).toMatchObject({ kind });
-});
-
-test('a check that drains the store keeps its pass', async () => {
-  const check: Check = (seen) => forLoss({ ...seen, stored: seen.stored.splice(0) });
-  expect((await judged(check)).verdict).toMatchObject({ kind: 'valid' });
+  expect((await judged(check)).verdict).toMatchObject({ kind });
 });
 
 test.each([
-  [{ isEdited: true }, ['first', 'final', 'again', 'deadline-1']],
-  [{ sabotagesCheck: false, environment: 'process' }, ['first', 'final']],
-])('a plan with %j makes the calls %j', async (plan, calls) => {
-  expect((await judged(forLoss, { plan })).calls).toEqual(calls);
+  [60_000, { kind: 'unknown', reasonId: 'singleUseCheck' }],
+  [0, { kind: 'valid' }],
+])('a check that drains the store, with a deadline of %d ms, gives %j', async (withinMs, verdict) => {
+  const check: Check = (seen) => forLoss({ ...seen, stored: seen.stored.splice(0) });
+  expect((await judged(check, { withinMs })).verdict).toMatchObject(verdict);
+});
+
+test.each([
+  [{ plan: { isEdited: true } }, ['first', 'final', 'again', 'deadline-1']],
+  [{ plan: { sabotagesCheck: false }, withinMs: 0 }, ['first', 'final']],
+])('a run with %j makes the calls %j', async (setting, calls) => {
+  expect((await judged(forLoss, setting)).calls).toEqual(calls);
 });
 
 test('a script that has only the status of its second check does not pass the lines of the first', async () => {

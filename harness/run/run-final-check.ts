@@ -1,11 +1,11 @@
 /**
  * Runs the check of `eventually`, and tests the check too. It runs before the first operation, when no work can be lost or late, so a
- * complaint is then its own mistake. After a pass it gets sabotaged histories, and in virtual time it runs again at its deadline.
+ * complaint is then its own mistake. After a pass it runs again at its deadline, and gets sabotaged histories.
  */
 
 import type { Op } from '#checker';
 import { hasCheckPassed, linesOf, newLineOf, type RunWorkload } from '#harness/judge';
-import { type RunPlan, traitsOf } from '#harness/plan';
+import type { RunPlan } from '#harness/plan';
 import type { CheckAttempts, CheckTest, Cluster, CommandEnd, SeenFinalCheck, System } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import { accessOf } from '#workloads';
@@ -15,7 +15,7 @@ type FinalCheck = NonNullable<System['finalCheck']>;
 
 /** `directory`: of the run. */
 export type CheckedCluster = Readonly<{
-  plan: Pick<RunPlan, 'environment' | 'nodes' | 'sabotagesCheck' | 'isEdited'>;
+  plan: Pick<RunPlan, 'nodes' | 'sabotagesCheck' | 'isEdited'>;
   cluster: Pick<Cluster, 'addressOf' | 'clock' | 'nodes' | 'roles'>;
   directory: string;
   signal: AbortSignal;
@@ -62,7 +62,7 @@ export async function runFinalCheck(check: FinalCheck, parts: FinalCheckParts): 
   const nowMs = (): number => cluster.clock.nowNs() / 1e6;
   const startMs = nowMs() - seen.waitedMs;
   const leftMs = (): number => startMs + check.withinMs - nowMs();
-  const watches = traitsOf(plan.environment).isVirtual && leftMs() > 0;
+  const watches = leftMs() > 0;
   // Only a failure can show that the status of a check works, and so that its lines are mere notes.
   const sabotages = ({ last }: CheckAttempts): boolean =>
     (plan.sabotagesCheck ?? plan.isEdited !== true) || newLineOf(last, first, plan.nodes) !== null;
@@ -70,7 +70,8 @@ export async function runFinalCheck(check: FinalCheck, parts: FinalCheckParts): 
   // A check that drains a queue fails from now on, whatever the system does.
   const again = await trial('again', ops);
   if (again === null) return cutShort;
-  if (!isPass(again)) return { ...seen, test: { first, isSingleUse: true } };
+  const isSingleUse = !isPass(again);
+  if (isSingleUse && !watches) return { ...seen, test: { first, isSingleUse } };
 
   for (const [number, pauseMs] of (watches ? [leftMs(), ...pausesAtDeadlineMs] : []).entries()) {
     await cluster.clock.sleep(Math.max(0, pauseMs), signal).catch(() => undefined);
@@ -79,7 +80,8 @@ export async function runFinalCheck(check: FinalCheck, parts: FinalCheckParts): 
     seen = { ...late, attempts: seen.attempts + 1, waitedMs: nowMs() - startMs };
     if (isPass(late) || late.last === null) break;
   }
-  if (!isPass(seen) || !sabotages(seen)) return { ...seen, test: { first } };
+  if (!isPass(seen)) return { ...seen, test: { first, ...(isSingleUse && { isSingleUse }) } };
+  if (!sabotages(seen)) return { ...seen, test: { first } };
   const sabotage = await sabotageOf(trial, { ops, isWrite, first, passed: seen.last });
   return sabotage === undefined ? cutShort : { ...seen, test: { first, sabotage } };
 }

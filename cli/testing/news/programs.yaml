@@ -7,4 +7,4 @@ promisesRecovery: true
 startSeconds: 10
 alarms: [PANIC]
 operations: { ask: GET /news }
-eventually: "true"
+eventually: { command: "true", within: 1 }

@@ -6,4 +6,4 @@ promisesRecovery: true
 startSeconds: 10
 alarms: [PANIC]
 operations: { ask: GET /news }
-eventually: "true"
+eventually: { command: "true", within: 1 }
