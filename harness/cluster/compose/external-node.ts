@@ -1,4 +1,3 @@
-import { writeFile } from 'node:fs/promises';
 import type Docker from 'dockerode';
 import { OperatingError, waitUntil } from '#foundation';
 import { exitText, type NodeFiles } from '#harness/stored';
@@ -8,13 +7,12 @@ import { roleOfNode } from '#nemesis';
 import { copyDirectories } from '../docker/container-data.ts';
 import { changedPaths, containerFile } from '../docker/container-file.ts';
 import { containerExit, containerLife, containerStopRule, exitOf, signalContainer } from '../docker/container-life.ts';
-import { stampedOutput } from '../docker/container-output.ts';
 import { containerProcess, dropsSignal } from '../docker/container-process.ts';
 import { unlessRefused } from '../docker/engine.ts';
 import { ownRequests, requestOwn } from '../docker/own-requests.ts';
 import { runInContainer } from '../docker/run-in-container.ts';
+import { SavedOutput } from '../docker/saved-output.ts';
 import { hasOtherSdkLibrary } from '../docker/sdk-library-mount.ts';
-import { logText, type StampedLines } from '../docker/stamped-lines.ts';
 import { writtenVolumes } from '../docker/written-volumes.ts';
 import type { NodeDriver, Started, StopRule } from '../drivers.ts';
 import { FollowingEndpoint } from '../following-endpoint.ts';
@@ -84,14 +82,14 @@ export class ExternalNode implements NodeDriver {
   readonly disk: NodeDisk | null;
   readonly dataDirectory: string | null;
   readonly serverClocks: PatchedClocks | null;
-  logStamps: readonly LogMark[] = [];
   readonly #role: Role | undefined;
   readonly #network: NodeNetwork;
   readonly #parts: ExternalNodeParts;
   /** Its addresses in the rules of the others. */
   #ruledSources: string | null = null;
-  /** The output of the containers that it had before. */
-  #earlierOutput: readonly StampedLines[] = [];
+  readonly #output: SavedOutput;
+  /** Undefined until its output is first saved. */
+  #hasTerminal: boolean | undefined;
   /** The `variantKey` with which its container was created. */
   #variant: string;
 
@@ -102,6 +100,7 @@ export class ExternalNode implements NodeDriver {
     this.#role = roleOfNode(parts.system, this.node);
     this.isAttached = parts.isAttached;
     this.files = parts.files;
+    this.#output = new SavedOutput(parts.files.log, parts.system.secrets ?? {});
     if (!parts.isAttached) this.processes = () => containerProcess(this.#network.container, this.node);
     if (!parts.isAttached) this.pid = async () => (await this.processes?.())?.[0] ?? null;
     const { composed } = parts;
@@ -267,10 +266,13 @@ export class ExternalNode implements NodeDriver {
 
   /** Writes the container's output since the run began to the node's log. */
   async saveLog(): Promise<void> {
-    const printed = await this.#output();
-    const marks: LogMark[] = [];
-    await writeFile(this.files.log, logText(printed, this.#parts.system.secrets ?? {}, marks, this.files.log));
-    this.logStamps = marks;
+    const { container } = this.#network;
+    this.#hasTerminal ??= (await container.inspect()).Config.Tty;
+    await this.#output.save(container, { since: this.#parts.runBeganAtSeconds, hasTerminal: this.#hasTerminal });
+  }
+
+  get logStamps(): readonly LogMark[] {
+    return this.#output.stamps;
   }
 
   /** A volume that cannot be read in time gets no warning. */
@@ -335,15 +337,10 @@ export class ExternalNode implements NodeDriver {
 
   async #replace({ project: { file } }: ComposedNode, changed?: ContainerVariant): Promise<void> {
     const old = this.#network.container;
-    const output = await this.#output();
+    await this.saveLog();
     const copied = storedFiles(file, this.node).flatMap(([path, stored]) => (stored.file === undefined ? path : []));
     this.#network.container = await newContainer(this.#parts.docker, old, { copied, changed });
-    this.#earlierOutput = output;
     ownRequests.removed.add(old.id);
     await old.remove({ force: true });
-  }
-
-  async #output(): Promise<readonly StampedLines[]> {
-    return [...this.#earlierOutput, ...(await stampedOutput(this.#network.container, this.#parts.runBeganAtSeconds))];
   }
 }

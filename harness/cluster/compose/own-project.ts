@@ -1,5 +1,6 @@
 import { sdkLibraryPath } from '#simulator';
 import { withAssertionVariables } from '../assertion-files.ts';
+import { wholeLog } from '../docker/container-start.ts';
 import { buildOf, ownImage } from './built-images.ts';
 import {
   type ComposeFile,
@@ -59,14 +60,7 @@ export function ownProject(file: ComposeFile, parts: OwnProjectParts): ComposeFi
 type ServiceParts = OwnProjectParts & Readonly<{ file: ComposeFile; name: string }>;
 
 function ownService(service: ComposeService, parts: ServiceParts): ComposeService {
-  const {
-    container_name: _name,
-    ports: _ports,
-    logging: _logging,
-    networks: _networks,
-    profiles: _profiles,
-    ...kept
-  } = service;
+  const { container_name: _name, ports: _ports, networks: _networks, profiles: _profiles, ...kept } = service;
   const { volumes, depends_on: needed, ...others } = withOwnImage(kept, parts.file);
   const networks = Object.keys(networksOf(service)).map((key) => [key, ownNetwork(service, key, parts)] as const);
   const started = Object.entries(needed ?? {}).filter(
@@ -74,6 +68,7 @@ function ownService(service: ComposeService, parts: ServiceParts): ComposeServic
   );
   return {
     ...others,
+    logging: { driver: wholeLog.Type, options: wholeLog.Config },
     ...(started.length > 0 && { depends_on: Object.fromEntries(started) }),
     ...(networks.length > 0 && { networks: Object.fromEntries(networks) }),
     ...(volumes !== undefined && {

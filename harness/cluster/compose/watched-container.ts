@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { hiddenSecrets, type Secrets, waitUntil } from '#foundation';
 import type { Exit, WatchedService } from '#interfaces';
 import { exitOf } from '../docker/container-life.ts';
-import { stampedOutput } from '../docker/container-output.ts';
+import { containerOutput } from '../docker/container-output.ts';
 import { ruleSet } from '../docker/rule-set.ts';
 import type { SideService } from '../side-crashes.ts';
 import { awaitJob } from './await-job.ts';
@@ -91,6 +91,6 @@ export function awaitContainerJob(
 }
 
 async function containerLogTail(container: NodeNetwork['container'], secrets: Secrets): Promise<string> {
-  const text = hiddenSecrets((await stampedOutput(container, 0)).map(({ text }) => text).join(''), secrets);
+  const text = hiddenSecrets(await containerOutput(container, {}), secrets);
   return text.trimEnd().split('\n').slice(-tailLines).join('\n');
 }

@@ -19,7 +19,7 @@ const scriptName = 'start.sh';
 const privateScript = '/.ballotproof-start.sh';
 
 /** The size overrides the engine's default, which may rotate a log. */
-const wholeLog = { Type: 'json-file', Config: { 'max-size': '1000g' } };
+export const wholeLog = { Type: 'json-file', Config: { 'max-size': '1000g' } } as const;
 
 /** What decides how the container of a node starts. */
 export type ContainerStart = Readonly<{

@@ -4,10 +4,14 @@ import type Docker from 'dockerode';
 import { BegunLine, type Secrets } from '#foundation';
 import { type LogMark } from '#interfaces';
 import { unlessRefused } from './engine.ts';
+import { framedOutput } from './framed-output.ts';
 import { logText, type StampedLines, withoutStamp } from './stamped-lines.ts';
 
 const headerBytes = 8;
 const saveTimeoutMs = 600_000;
+
+/** `since`: the Unix time in seconds before which output is left out (default: 0). `hasTerminal`: as the container was created (default: false). */
+type OutputSource = Readonly<{ since?: number; hasTerminal?: boolean }>;
 
 /** Copies the output that the engine keeps for the containers of a node to the node's log. Secrets are hidden before anything is written. */
 export class SavedOutput {
@@ -32,15 +36,16 @@ export class SavedOutput {
   }
 
   /** Saves all that `container` has printed, after the output of the containers that it has replaced. A removed one changes nothing. */
-  save(container: Docker.Container): Promise<void> {
-    const saved = this.#saving.then(() => unlessRefused([404, 409], () => this.#write(container)));
+  save(container: Docker.Container, source: OutputSource = {}): Promise<void> {
+    const saved = this.#saving.then(() => unlessRefused([404, 409], () => this.#write(container, source)));
     this.#saving = saved.catch(() => null);
     return saved;
   }
 
   /** Writes over the previous copy instead of emptying the file first, because others may be reading it. */
-  async #write(container: Docker.Container): Promise<void> {
-    const output = await outputStream(container);
+  async #write(container: Docker.Container, { since = 0, hasTerminal = false }: OutputSource): Promise<void> {
+    const stream = await outputStream(container, since);
+    const output = hasTerminal ? framedOutput(stream) : stream;
     const before = this.#latest.id === container.id ? this.#latest.before : this.#latest.marks;
     const marks = [...before];
     const file = await open(this.#path, constants.O_WRONLY | constants.O_CREAT);
@@ -94,14 +99,14 @@ export async function* wholeLines(
 }
 
 /** The client library offers a stream only together with following, which does not end while the container runs. */
-function outputStream(container: Docker.Container): Promise<AsyncIterable<Buffer>> {
+function outputStream(container: Docker.Container, since: number): Promise<AsyncIterable<Buffer>> {
   const request = {
     path: `/containers/${container.id}/logs?`,
     method: 'GET',
     isStream: true,
     abortSignal: AbortSignal.timeout(saveTimeoutMs),
     statusCodes: { 200: true },
-    options: { stdout: true, stderr: true, timestamps: true },
+    options: { stdout: true, stderr: true, timestamps: true, since },
   };
   return new Promise((resolve, reject) => {
     (container.modem as Docker['modem']).dial(request, (error, stream) =>
