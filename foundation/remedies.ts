@@ -42,9 +42,11 @@ export const remedies = {
   },
   'The cluster did not recover': {
     maybeStuck:
+      'This may be a real bug, so read the logs in `nodes/`. `summary.txt` says why this run is no proof, and other seeds may give one.',
+    unpromisedRecovery:
       'This may be a real bug, so read the logs in `nodes/`. With `promisesRecovery: true` in the definition, it is a liveness violation, and the run is `invalid`. If it is only slow, state `recoverySeconds`.',
     unstatedTime:
-      'If the system may take so long, state `failoverSeconds` and `recoverySeconds`. `systems check` measures both.',
+      'If the system may take so long, state that time in the key that the message names. `systems check` measures it.',
     maybeFollower: 'If it is a follower, declare that with `notLeader`, or with `errorKind` in your own client.',
     maybeOverloaded: 'Run it again on a quiet machine, or with `--environment sim`.',
     notHealed: 'Read the log of the node in `nodes/`. If it is only slow to start, raise `startSeconds`.',

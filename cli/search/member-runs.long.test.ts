@@ -18,6 +18,7 @@ def answer(request):
     method, target = (request.decode().split() or ["GET", "/"])[:2]
     key, _, value = target.partition("?")
     if key == "/" + refused: return b"HTTP/1.1 500 No\\r\\nConnection: close\\r\\nContent-Length: 0\\r\\n\\r\\n"
+    if (key, state, refused) == ("/ready", "joins", "catch-up"): return b"HTTP/1.1 503 No\\r\\nConnection: close\\r\\nContent-Length: 0\\r\\n\\r\\n"
     if name != "n1":
         with socket.create_connection(nodes.split(",")[0].split(":")) as first: first.send(request); return first.recv(4096)
     if method == "POST": print("members:", key, value, flush=True)
@@ -34,6 +35,7 @@ const definition = (release: string): string => `
 process: exec python3 -S server.py {node} {port} {nodes} {data} {state} {release} {refused}
 nodes: 3
 promisesRecovery: true
+ready: GET /ready
 settings: { state: first, release: old, refused: nothing }
 register: { read: "GET /{key}", write: "PUT /{key}?{value}" }
 members:
@@ -77,6 +79,11 @@ describe('a simulated cluster', { tags: ['simulator', 'python3'] }, () => {
     const { status, stdout } = await run('--set refused=remove --nemesis remove-member:dead@n2 --time-limit 3');
     expect([status, unwrapped(stdout)]).toEqual([2, expect.stringContaining('"remove" failed at')]);
     expect(logged('n2', 'starts')).toEqual(['first old empty', 'first old with data']);
+  });
+
+  test('whose new member passes requests on, but never gets ready, is invalid', async () => {
+    const { status, stdout } = await run('--set refused=catch-up --nemesis replace-member:dead@n2 --time-limit 3');
+    expect([status, unwrapped(stdout)]).toEqual([1, expect.stringContaining('n2 did not pass its check "ready"')]);
   });
 
   test('that loses its values in an upgrade is invalid', async () => {

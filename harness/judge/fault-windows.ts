@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import type { ClockObservation, FaultKind, WindowFault } from '#interfaces';
-import { answeredText, cueTexts, describeFault, isFaultKind, type NemesisEvent } from '#nemesis';
+import { answeredText, changesMembers, cueTexts, describeFault, isFaultKind, type NemesisEvent } from '#nemesis';
 
 /** One fault window, reconstructed from the history. Times are nanoseconds since the run began. */
 export type FaultWindow = Readonly<{
@@ -73,6 +73,17 @@ export function healingProblems(
     if (event?.phase === 'failed' && (event.step === 'audit' || event.step === 'heal'))
       return problem(`${describeFault(event.fault).text}: ${event.error}`, event.isUnready);
     return [];
+  });
+}
+
+/** Whether the node was added as a new member and runs, but had not caught up at the final audit. */
+export function isStuckMember(ops: readonly Op[], node: string): boolean {
+  return ops.some((op) => {
+    const event = nemesisEvent(op);
+    if (event?.phase !== 'audit' || event.isUnready !== true) return false;
+    return partsOfWindow(event).some(
+      (fault) => changesMembers(fault) && 'nodes' in fault && fault.nodes.includes(node),
+    );
   });
 }
 

@@ -65,6 +65,7 @@ export {
   eventTexts,
   type FaultWindow,
   faultWindows,
+  isStuckMember,
   mayOnlyRead,
   nemesisEvent,
   partsOfWindow,

@@ -35,6 +35,8 @@ export class LiveRun implements AsyncDisposable {
   readonly checked: CheckedCluster;
   /** The history so far. It stays empty unless the system has `eventually` or named roles. */
   readonly ops: Op[] = [];
+  /** The lines of the final audit of the faults. */
+  readonly audits: Op[] = [];
   readonly reports: NodeReports | null;
   readonly samples: DigestSamples | null;
   readonly usedKeys: UsedKeys | null;
@@ -119,7 +121,9 @@ export class LiveRun implements AsyncDisposable {
         if (keepsOps) this.ops.push(event.op);
         for (const taker of [this.reports, this.samples, this.usedKeys, this.idleReplicas, this.violations])
           taker?.take(event.op);
-        if (nemesisEvent(event.op)?.phase === 'stop') onStuck?.();
+        const phase = nemesisEvent(event.op)?.phase;
+        if (phase === 'audit') this.audits.push(event.op);
+        if (phase === 'stop') onStuck?.();
       }
       observe(event);
     };

@@ -53,7 +53,12 @@ export class MemberChange {
 
   /** Whether a late removal may have undone the finished change. */
   get isInDoubt(): boolean {
-    return this.stage === 'joined' && this.#doubtUntilNs > 0;
+    return this.stage === 'joined' && this.mayBeUndone;
+  }
+
+  /** Whether a late removal may still undo the change, or have undone it. */
+  get mayBeUndone(): boolean {
+    return this.#doubtUntilNs > 0;
   }
 
   /** Makes one attempt to reach the next stage. @throws Error if the node cannot be killed, erased or started */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { OperatingError } from '#foundation';
 import { standaloneClock } from '../../../cluster-node/simulator/environment/virtual-clock.ts';
 import type { FaultyNode } from './faulty-node.ts';
 import type { MemberChange } from './member-change.ts';
@@ -6,8 +7,8 @@ import { MemberFault } from './member-fault.ts';
 
 const { signal } = new AbortController();
 
-/** Three nodes that note what is done to them. They refuse the request `refused`, and the first `exits` new members exit. Only `leader` removes, if there is one. The first `slow` removals time out. `stranger` has another role. */
-function cluster({ refused = '', exits = 0, startsFirst = false, leader = '', slow = 0, stranger = '' }) {
+/** Three nodes that note what is done to them. They refuse the request `refused`, and the first `exits` new members exit. Only `leader` removes, if there is one. The first `slow` removals time out. `stranger` has another role. `stuck` never gets ready. */
+function cluster({ refused = '', exits = 0, startsFirst = false, leader = '', slow = 0, stranger = '', stuck = '' }) {
   const steps = [] as string[];
   const begun = [] as MemberChange[];
   const adder = { node: '' };
@@ -18,7 +19,7 @@ function cluster({ refused = '', exits = 0, startsFirst = false, leader = '', sl
       node,
       role: { name: node === stranger ? 'api' : 'db', nodes: [], servesClients: true },
       life: async () => (isUp ? ({} as Awaited<ReturnType<FaultyNode['life']>>) : null),
-      isHealthy: async () => isUp,
+      isHealthy: async () => isUp && node !== stuck,
       kill: async () => void (isUp = false),
       erase: async () => void steps.push(`erase ${node}`),
       start: async (_timeoutMs, _signal, as = 'restart') => {
@@ -123,4 +124,21 @@ test('a new member that has not served yet is not asked to add itself', async ()
   await fault.begin(signal);
   await expect(fault.heal(signal)).rejects.toThrow('not the leader');
   expect(steps).not.toContain('add n1');
+});
+
+test.each([
+  [{ stuck: 'n1' }, true],
+  [{ stuck: 'n1', slow: 1 }, false],
+  [{ refused: 'add' }, false],
+  [{ exits: 1000 }, false],
+])('in a cluster with %j, nothing is left of the fault but a node that is not ready: %s', async (how, isUnready) => {
+  const fault = cluster(how).replace('n1');
+  await fault.begin(signal);
+  const error: unknown = await fault.healForGood(signal).catch((thrown: unknown) => thrown);
+  const seen = await fault.probe();
+  expect([error instanceof OperatingError, seen.isUnready === true, seen.healed]).toEqual([
+    isUnready,
+    isUnready,
+    false,
+  ]);
 });

@@ -1,3 +1,4 @@
+import { OperatingError } from '#foundation';
 import type { ProbeResult } from '#interfaces';
 import type { PreparedFault } from './begun-faults.ts';
 import { doNotWait } from './faulty-node.ts';
@@ -43,8 +44,10 @@ export class MemberFault implements PreparedFault {
 
   async probe(): Promise<ProbeResult> {
     const evidence = this.#changes.map((change) => this.#textOf(change)).join('; ');
-    if (this.#isHealing)
-      return { effective: false, healed: this.#changes.every(({ stage }) => stage === 'joined'), evidence };
+    if (this.#isHealing) {
+      const healed = this.#changes.every(({ stage }) => stage === 'joined');
+      return { effective: false, healed, evidence, ...((await this.#onlyHasToCatchUp()) && { isUnready: true }) };
+    }
     const isIdle = this.#changes.every(({ removedBy }) => removedBy === null);
     return { effective: true, healed: false, evidence, ...(isIdle && { isIdle }) };
   }
@@ -84,9 +87,21 @@ export class MemberFault implements PreparedFault {
       if (clock.nowNs() < endNs) await change.step();
       else {
         await change.giveUp();
-        throw new Error(`the change of ${change.node.node} was not completed: ${change.obstacle}`);
+        const text = `the change of ${change.node.node} was not completed: ${change.obstacle}`;
+        throw (await this.#onlyHasToCatchUp()) ? new OperatingError('NODE_NOT_READY', text) : new Error(text);
       }
     }
+  }
+
+  /**
+   * Whether the new member was added and runs, so that the rest is up to the system. It is not if a late removal may have taken a member out
+   * again, or if a node has met an error and still needs its restart.
+   */
+  async #onlyHasToCatchUp(): Promise<boolean> {
+    const { begun, all } = this.#parts;
+    const change = this.#changes.at(-1);
+    const needsHelp = begun.some((one) => one.mayBeUndone) || all.some(({ upkeep }) => upkeep?.needsRenewal === true);
+    return change?.stage === 'added' && !needsHelp && (await change.node.life()) !== null;
   }
 
   #textOf({ node: { node }, stage, removedBy, obstacle }: MemberChange): string {

@@ -61,7 +61,11 @@ function doubtOf({ what, doubt, time, forMs, hasEnded }: Outage, facts: RunFacts
     const text = `This is no proof, because ${ownDoubts[doubt]}`;
     return doubt === 'may-follow' ? { text, reasonId: 'maybeFollower' } : { text };
   }
-  if (!system.promisesRecovery) return { text: 'With "promisesRecovery: true" in the definition, this is a violation' };
+  if (!system.promisesRecovery)
+    return {
+      text: 'With "promisesRecovery: true" in the definition, this is a violation',
+      reasonId: 'unpromisedRecovery',
+    };
   if (contradictions.length > 0) return { text: `${despite} the record of the run is wrong` };
   if (time?.isStated === false && (hasEnded === true || forMs < time.waitMs)) {
     const text = `${hasEnded ? 'It then recovered' : 'It may only be slow'}, and the definition states no "${time.key}"`;

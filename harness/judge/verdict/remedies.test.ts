@@ -24,6 +24,10 @@ test.each<[ReasonId, Partial<RunFacts>]>([
   ['outOfMemory', { unexpectedExits: [{ ...ended, exit: { signal: 'SIGKILL', memoryLimitBytes: 1 } }] }],
   ['maybeOverloaded', { outages: { ...stuck, isSimulated: false }, hostLoad: 99 }],
   ['maybeStuck', { outages: { ...stuck, isSimulated: false }, hostLoad: 99, isFaultLeft: true }],
+  [
+    'unpromisedRecovery',
+    { outages: { ...stuck, isSimulated: true }, system: { ...factsOfAGoodRun().system, promisesRecovery: false } },
+  ],
 ])('the id %s comes from the facts of a run, and reaches its command in any words', (id, facts) => {
   const reasonId = reasonIdOf(findings(factsOfAGoodRun(facts))[0]);
   for (const isComplaint of [true, false]) {
@@ -42,4 +46,8 @@ test('the manual has the table of remedies; "npm run docs:generate" renews it', 
   const text = readFileSync(page, 'utf8');
   expect(text).toMatch(generated);
   await expect(text.replace(generated, () => `\n${sections.join('\n')}\n`)).toMatchFileSnapshot(page);
+});
+
+test('the remedy for an outage that a definition rules out asks for none of its keys', () => {
+  expect(remedyPart('unknown', 'maybeStuck').items.join()).not.toMatch(/promisesRecovery|recoverySeconds/);
 });

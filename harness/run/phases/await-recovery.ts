@@ -1,3 +1,4 @@
+import { isStuckMember } from '#harness/judge';
 import type { RunObservations } from '#harness/stored';
 import { tryFinalWrites } from '../clients/final-writes.ts';
 import { waitUntilReady } from '../clients/wait-until-ready.ts';
@@ -43,8 +44,10 @@ export async function awaitRecovery(live: LiveRun, work: Work): Promise<Recovery
 function patienceMs(live: LiveRun, { hasLostNode }: Work, { readyMs }: Timeouts): number {
   const { plan, profile, stop } = live.execution;
   const excusedMs = Math.ceil(((live.stage.outages?.excusedUntilNs ?? 0) - live.cluster.clock.nowNs()) / 1e6);
-  // Only this wait can show that a role without clients is stuck, so a lost node does not shorten it.
-  const judgesReady = profile.promisesRecovery && plan.roles.some(({ hasReady }) => hasReady === true);
+  // Only this wait can show that a role without clients or a new member is stuck, so a lost node does not shorten it.
+  const hasNewMember = plan.nodes.some((node) => isStuckMember(live.audits, node));
+  const judgesReady =
+    profile.promisesRecovery && (hasNewMember || plan.roles.some(({ hasReady }) => hasReady === true));
   if (hasLostNode && !judgesReady) return timeouts.convicted.readyMs;
   if (stop.aborted || live.isDecided()) return readyMs;
   const { recovery } = profile.times ?? {};
