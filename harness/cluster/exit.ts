@@ -26,8 +26,9 @@ export function isExcusedEnd(faults: readonly string[], exit: Exit): boolean {
   return !isBy(exit, ['SIGBUS']) || faults.some(mayFailMappedFiles);
 }
 
-/** The last lines that a failed assertion or a panic leaves in C, Python, Java, JavaScript, Rust and Go. */
-const panicLines = /Assertion\b.* failed|\bAssertionError\b|panicked at |RUST_BACKTRACE|^panic: |^\s*\S+\.go:\d+ \+0x/m;
+/** The last lines that a failed assertion or a panic leaves in C, Python, Java, JavaScript, Rust and Go, or in a program's own words. */
+const panicLines =
+  /\bassert(?:ion)?\b.* failed|\bAssertionError\b|(?<![\w.=/-])panic(?:ked)?(?![\w=/-]|\.\w)|RUST_BACKTRACE|^\s*\S+\.go:\d+ \+0x/im;
 
 /**
  * Whether an exit is a crash that `faults` do not excuse, because they only change the members. A member that leaves or joins may give up

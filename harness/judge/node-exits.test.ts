@@ -45,3 +45,23 @@ test('a failed read excuses neither an earlier exit, nor one of a start that has
     false,
   ]);
 });
+
+test.each([
+  [['invoke', 'ok'], true],
+  [['ok'], false],
+  [['invoke', 'fail'], false],
+] as const)('after a failed read, a kill and the lines %j, a failed start is a crash: %s', (types, isViolation) => {
+  const place = { kind: 'call', call: 'read', files: 'snapshot', stack: [] } as const;
+  const plan = placeFault(place, 'eio', ['n1'], seededRng(1));
+  const nemesis = (value: unknown): Op => ({ index: 0, process: 'nemesis', type: 'info', f: '', value, timeNs: 0 });
+  const kill = { kind: 'kill', nodes: ['n1'] };
+  const ops = [
+    nemesis({ phase: 'probe', fault: 'fault' in plan && plan.fault, struck: 'n1', place }),
+    nemesis({ phase: 'probe', fault: kill, effective: true }),
+    nemesis({ phase: 'healing', fault: kill }),
+    ...types.map((type): Op => ({ index: 0, process: 0, type, f: 'read', value: null, node: 'n1', timeNs: 0 })),
+    nemesis({ phase: 'healing', fault: kill }),
+  ];
+  const exits = withFailedReads([{ node: 'n1', exit: { code: 1 }, status: '', logTail: '' }], ops);
+  expect(exits.map((one) => isCrash(one, { isExitViolation: true }))).toEqual([isViolation]);
+});

@@ -24,18 +24,40 @@ export function isCrash(
 
 /**
  * A node that cannot read a file may rightly set it aside as damaged, and then refuse to start. So such a refusal proves nothing: an exit
- * with a status, after the failed read, of a start that has served no client.
+ * with a status, after the failed read, of a start that has served no client. A later life that has served one shows that the node had all its files.
  */
 export function withFailedReads(exits: readonly UnexpectedExit[], ops: readonly Op[]): readonly UnexpectedExit[] {
   return exits.map((one) => {
     const { node, exit, atNs = Number.POSITIVE_INFINITY } = one;
     if (exit === undefined || !('code' in exit) || exit.code >= 128) return one;
     const earlier = ops.filter(({ timeNs }) => timeNs <= atNs);
-    if (!earlier.some((op) => isFailedRead(op, node))) return one;
-    const sinceStart = earlier.slice(earlier.findLastIndex((op) => isFailedRead(op, node) || isStart(op, node)));
-    const hasServed = sinceStart.some((op) => op.type === 'ok' && (op.answeredBy ?? op.node) === node);
+    const failedAt = earlier.findLastIndex((op) => isFailedRead(op, node));
+    if (failedAt < 0) return one;
+    const since = earlier.slice(failedAt);
+    const startedAt = since.findLastIndex((op) => isStart(op, node));
+    const sinceStart = since.slice(Math.max(0, startedAt));
+    const hasServed = sinceStart.some((op) => isServed(op, node)) || hasServedInNewLife(since, node);
     return hasServed ? one : { ...one, hasFailedRead: true };
   });
+}
+
+function isServed(op: Op, node: string): boolean {
+  return op.type === 'ok' && (op.answeredBy ?? op.node) === node;
+}
+
+/** Whether the node was seen to be down, and has then served an operation that began after that. */
+function hasServedInNewLife(ops: readonly Op[], node: string): boolean {
+  const downAt = ops.findIndex((op) => {
+    const event = nemesisEvent(op);
+    if (event?.phase !== 'probe' || !event.effective || event.isIdle === true) return false;
+    return (event.fault.kind === 'kill' || event.fault.kind === 'power') && event.fault.nodes.includes(node);
+  });
+  const begun = new Set<Op['process']>();
+  for (const op of downAt < 0 ? [] : ops.slice(downAt)) {
+    if (op.type === 'invoke') begun.add(op.process);
+    else if (begun.has(op.process) && isServed(op, node)) return true;
+  }
+  return false;
 }
 
 function isFailedRead(op: Op, node: string): boolean {
