@@ -88,3 +88,13 @@ test.each<[string, Partial<NodeActivity['failures'][number]>, boolean]>([
   expect(factsOf([{ failures, ageMs: ago(29) }])).toMatchObject([{ failing: isFailing ? ['n1'] : [] }]);
   expect(factsOf([{ failures, ageMs: ago(29) }], { servesClients: true })).toMatchObject([{ failing: [] }]);
 });
+
+test.each<[string, Partial<NodeTraffic>, Partial<RoleFacts>]>([
+  ['has fallen silent', {}, { work: 'stopped', stoppedNodes: ['n1'], isSettled: false }],
+  ['keeps its connection', { link: 'open' }, { work: 'seen' }],
+  ['asks for a lock now and then', { sentAgoMs: ago(90) }, { work: 'seen' }],
+  ['is a server', { wasCalled: true }, { work: 'seen' }],
+])('beside a worker that goes on, another one %s', (_, traffic, facts) => {
+  const nodes = [{ ...until(15), ...traffic }, until(99)].map((own) => ({ traffic: { ...silent, ...own } }));
+  expect(factsOf(nodes)).toMatchObject([facts]);
+});

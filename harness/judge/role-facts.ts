@@ -12,7 +12,14 @@ import { faultWindows, partsOfWindow } from './fault-windows.ts';
 export type RoleWork = 'seen' | 'unseen' | 'quiet' | 'never' | 'stopped' | 'idle';
 
 /** `failing`: the nodes that keep failing without a fault. `isSettled`: a longer wait would show nothing new. */
-export type RoleFacts = Readonly<{ role: string; work: RoleWork; failing: readonly string[]; isSettled: boolean }>;
+export type RoleFacts = Readonly<{
+  role: string;
+  work: RoleWork;
+  /** The nodes that have stopped, while others of the role go on. Absent: `work` is about all of them. */
+  stoppedNodes?: readonly string[];
+  failing: readonly string[];
+  isSettled: boolean;
+}>;
 
 /** What the history says about the roles. `beganMs`: the first success. Without a fault, `healedMs` is the same, and `firstFaultMs` infinite. */
 export type RunCourse = Readonly<{
@@ -46,7 +53,9 @@ const successesMin = 5;
 export function roleFacts(roles: readonly Role[], course: RunCourse, seen: SeenActivity): readonly RoleFacts[] {
   return roles.map((role) => {
     const nodes = seen.nodes.filter(({ node }) => role.nodes.includes(node));
-    const work = workOf(role, course, { ...seen, nodes });
+    const ofRole = workOf(role, course, { ...seen, nodes });
+    const stoppedNodes = ofRole === 'seen' ? stoppedAmong(role, course, { ...seen, nodes }) : [];
+    const work = stoppedNodes.length > 0 ? 'stopped' : ofRole;
     const lives =
       role.restarts === true
         ? nodes.map((node) => livesOf(node, course, { atMs: seen.atMs, isWorker: !role.servesClients }))
@@ -54,6 +63,7 @@ export function roleFacts(roles: readonly Role[], course: RunCourse, seen: SeenA
     return {
       role: role.name,
       work: ['stopped', 'idle'].includes(work) && !seen.isWhole ? 'unseen' : work,
+      ...(stoppedNodes.length > 0 && seen.isWhole && { stoppedNodes }),
       failing: lives.flatMap(({ node, isFailing }) => (isFailing ? node : [])),
       isSettled: !['never', 'stopped', 'idle'].includes(work) && lives.every(({ hasLasted }) => hasLasted),
     };
@@ -86,7 +96,16 @@ export function runCourse(ops: readonly Op[], profile: Pick<SystemProfile, 'time
   };
 }
 
-/** One node at work is enough, because the others may be its standbys. */
+/** The workers that have worked before the faults, and have had neither traffic nor a connection since. So they are no standbys either. */
+function stoppedAmong(role: Role, course: RunCourse, seen: SeenActivity): readonly string[] {
+  if (role.servesClients || seen.nodes.some(({ traffic }) => traffic?.wasCalled === true)) return [];
+  const hasStopped = (one: NodeActivity): boolean =>
+    seen.atMs - (one.traffic?.sentAgoMs ?? 0) < course.healedMs &&
+    workOf(role, course, { ...seen, nodes: [one] }) === 'stopped';
+  return seen.nodes.filter(hasStopped).map(({ node }) => node);
+}
+
+/** One node at work is enough here, because the others may be its standbys. */
 function workOf(
   role: Role,
   { firstFaultMs, healedMs, hit, successes }: RunCourse,

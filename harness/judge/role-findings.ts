@@ -20,8 +20,14 @@ export function failingNodesIn(facts: RunFacts): readonly string[] {
 
 /** Another run in which such a role works does not show that it survives these faults. */
 export function stoppedRolesIn(facts: RunFacts): readonly string[] {
+  const whoOf = (name: string): string => {
+    const nodes = facts.roles?.find(({ role }) => role === name)?.stoppedNodes;
+    return nodes === undefined ? '' : `${nodes.join(', ')} of `;
+  };
   return [
-    ...rolesWith('stopped', facts).map((role) => `${stoppedText(role)}: it has no connection to another node`),
+    ...rolesWith('stopped', facts).map(
+      (role) => `${whoOf(role)}${stoppedText(role)}: it has no connection to another node`,
+    ),
     ...rolesWith('idle', facts).map((role) => `${stoppedText(role)}, although the clients went on`),
   ];
 }
