@@ -6,8 +6,10 @@ import { testFolder } from '#foundation/testing';
 import type { Cluster } from '#interfaces';
 import { equalNodes } from '#nemesis';
 import { loadDefinition } from '#systems';
+import { containerOutput } from '../docker/container-output.ts';
 import { DockerEnvironment } from '../docker/docker-environment.ts';
 import { engineOrThrow } from '../docker/engine.ts';
+import { runInContainer } from '../docker/run-in-container.ts';
 import { baseImage } from '../docker/system-image.ts';
 
 const never = new AbortController().signal;
@@ -54,5 +56,23 @@ describe('a Compose service', { tags: ['docker', 'compose'] }, () => {
       ['first', 200_003],
       ['first', 5],
     ]);
+  });
+
+  test('that is no node is reported when it crashes, but not for an exit that its policy allows', async () => {
+    const script = 'trap "exit 1" USR1; trap "echo last words; exit 134" USR2; echo up; while sleep 0.1; do :; done';
+    await using cluster = await start(['a'], {
+      a: { command: ['exec sleep 600'] },
+      worker: { command: [script], restart: 'always', labels: { 'ballotproof.test': runId } },
+    });
+    const { docker } = await engineOrThrow();
+    const [listed] = await docker.listContainers({ filters: { label: [`ballotproof.test=${runId}`] } });
+    const worker = docker.getContainer(listed?.Id ?? '');
+    for (const [lives, signal] of ['USR1', 'USR2'].entries()) {
+      await expect.poll(() => containerOutput(worker, {})).toBe('up\n'.repeat(lives + 1));
+      await runInContainer(worker, `kill -s ${signal} 1`, {}).catch(() => undefined); // it ends with the container
+    }
+    await expect
+      .poll(() => cluster.unexpectedExits())
+      .toMatchObject([{ node: 'worker', exit: { code: 134 }, logTail: expect.stringContaining('last words') }]);
   });
 });
