@@ -29,7 +29,9 @@ export function isFatalLine(line: string): boolean {
 }
 
 export function isLowLevel(line: string): boolean {
-  return /"level":"(info|debug)"|\b(lvl|level)=(info|debug)|\[(INFO|DEBUG|INF|DBG)\]|(^|\s)(INFO|DEBUG)\s/.test(line);
+  return /"level":"(info|debug)"|\b(lvl|level)=(info|debug)|\[(INFO|DEBUG|INF|DBG|(\w+ )?info|debug)\]|(^|\s)(INFO|DEBUG)\s/.test(
+    line,
+  );
 }
 
 /** A log line without its time stamp; of a line in JSON, the message and the error. */

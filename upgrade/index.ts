@@ -10,6 +10,7 @@ export { areHashesComparable } from './build-hashes.ts';
 export { upgradeBundledFaults } from './bundled-faults.ts';
 export { upgradeCertificate } from './certificate.ts';
 export { upgradeCommitSearch } from './commit-search.ts';
+export { earlierMessages, namesError } from './crash-names.ts';
 export { upgradeExplanation } from './explanation.ts';
 export { checkAlias, type KindSource, kindAliases, sortAliases } from './fingerprints.ts';
 export { upgradeHistory } from './history.ts';

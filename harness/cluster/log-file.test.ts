@@ -20,6 +20,15 @@ test.each([
   ],
   ['Node', 'Error: torn\n    at read (file:///a.mjs:1:1) {\n  code: 5\n}\n\nNode.js v24.0.0\n', 'Error: torn'],
   ['Python', 'Traceback (most recent call last):\n  File "a.py", line 1\n    read()\nKeyError: 5\n', 'KeyError: 5'],
+  ['an indented log', '==> Starting\n    opening the store\n    the journal is torn\n', 'the journal is torn'],
+  ['entries below an error', 'error: no tty\n  12:00:01 serving\n  12:00:02 torn\n', '12:00:02 torn'],
+  [
+    'a trace in an indented log',
+    'Up\n  serving\n  Error: torn\n      at a (a.js:1:1)\n      at b (a.js:2:1)\n',
+    'Error: torn',
+  ],
+  ['the details of an error', 'error: bad keys\n  port\n  host\n', 'error: bad keys'],
+  ['a long shutdown', `serving\nERROR torn\n${'[info] closing\n'.repeat(9)}`, 'ERROR torn'],
   ['a plain log', 'one\nclose(3)\n', 'close(3)'],
 ])('the tail of a log ends with the error: %s', async (_runtime, log, expected) => {
   expect(await tailOf(log, 1)).toBe(expected);

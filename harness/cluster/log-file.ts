@@ -1,4 +1,5 @@
 import { open, stat } from 'node:fs/promises';
+import { firstErrorLine, isLowLevel, unindentedLog } from '#foundation';
 
 /** A Go program that dies may print the stacks of all its goroutines. */
 const tailBytesMax = 1_000_000;
@@ -29,12 +30,24 @@ const afterError =
 /** A program in Java often catches the exception that ends it, and then logs a few lines, such as "Exiting with code 1". */
 const javaFrame = /^\t(at |\.\.\. \d+ )/;
 const farewellLinesMax = 3;
+/** After its error, a program may report on its shutdown in so many lines of a low level. */
+const shutdownLinesMax = 30;
 
 /** The last lines of a log, at most `linesMax`, and none before `fromBytes`. If it ends with a stack trace, they are the lines up to the error. */
 export async function logTail(path: string, linesMax: number, fromBytes = 0): Promise<string> {
   const text = await readLogFrom(path, Math.max(fromBytes, (await logSizeBytes(path)) - tailBytesMax));
-  const lines = text.trimEnd().split('\n');
-  return withoutTrace(lines).slice(-linesMax).join('\n').slice(-tailLengthMax);
+  const lines = withoutTrace(unindentedLog(text.trimEnd().split('\n')));
+  return endWithError(lines, linesMax).join('\n').slice(-tailLengthMax);
+}
+
+/** The last lines. If a report of the shutdown has pushed the error out of them, that takes the place of the first. */
+function endWithError(lines: readonly string[], linesMax: number): readonly string[] {
+  const last = lines.slice(-linesMax);
+  const end = lines.findLastIndex((line) => !isLowLevel(line)) + 1;
+  if (firstErrorLine(last) >= 0 || lines.length - end > shutdownLinesMax) return last;
+  const before = lines.slice(Math.max(0, end - linesMax), end);
+  const error = before[firstErrorLine(before)];
+  return error === undefined ? last : [error, ...last.slice(1)];
 }
 
 function withoutTrace(lines: readonly string[]): readonly string[] {

@@ -16,6 +16,8 @@ export type Crash = Readonly<{
   message: string;
   /** The report that has announced it. It then names the crash. */
   sanitizer?: SanitizerReport;
+  /** The other messages by which earlier releases may have named it (default: none). */
+  earlierMessages?: readonly string[];
 }>;
 
 /** `lines`: the log up to the exit. Those from `recentFrom` on were written just before it. */

@@ -1,8 +1,9 @@
-import { orElse } from '#foundation';
+import { orElse, unindentedLog } from '#foundation';
 import { LogLines } from '#harness/stored';
 import type { CollectedNode } from '#interfaces';
 import type { CrashStack } from '#simulator';
-import { type Crash, crashKey, crashOf, sanitizerText, shellStatus } from './crash.ts';
+import { earlierMessages } from '#upgrade';
+import { type Crash, type CrashSources, crashKey, crashOf, sanitizerText, shellStatus } from './crash.ts';
 import { loggedTrace, traceLinesMax } from './logged-trace.ts';
 import type { RunFacts } from './run-facts.ts';
 import { reportLinesMax, type SanitizerReport, sanitizerReport } from './sanitizer-report.ts';
@@ -44,7 +45,7 @@ export function withCrashes(
       );
       const atNs = stack?.atNs ?? exit.atNs;
       const withinMs = facts.simulation === undefined ? recentMs.real : recentMs.simulated;
-      const crash = crashOf(exit, { stack, ...(log && linesUntil(log, atNs, withinMs)) });
+      const crash = namedCrash(exit, { stack, ...(log && linesUntil(log, atNs, withinMs)) }, [...crashes.values()]);
       const sanitizer =
         log &&
         fatalReport(
@@ -72,6 +73,19 @@ export function withCrashes(
     unexpectedExits: facts.unexpectedExits.map((exit) => ({ ...exit, crash: crashes.get(exit) ?? crashOf(exit) })),
     ...(logged.size > 0 && { loggedCrashes: [...logged.values()] }),
   };
+}
+
+/** The crash, with the other messages that entries of `known` may have for it. */
+function namedCrash(exit: NodeExit, sources: CrashSources, others: readonly Crash[]): Crash {
+  const { lines } = sources;
+  if (lines === undefined) return crashOf(exit, sources);
+  const crash = crashOf(exit, { ...sources, lines: unindentedLog(lines) });
+  const messageOf = (logTail: string): string => crashOf({ ...exit, logTail }, sources).message;
+  // The lines may have the error of the crash before.
+  const messages = earlierMessages(lines, exit.logTail, messageOf).filter(
+    (message) => message !== crash.message && (message === '' || others.every((other) => other.message !== message)),
+  );
+  return messages.length === 0 ? crash : { ...crash, earlierMessages: messages };
 }
 
 /** A wrapper ends after its server, and may do so with another status. */

@@ -7,7 +7,7 @@ import { gistOfLine } from '#foundation';
 import type { NamedVerdict } from '#interfaces';
 import { hasSeveralRoles, roleOfNode } from '#nemesis';
 import type { ThreadStack } from '#simulator';
-import { type KindSource, kindAliases } from '#upgrade';
+import { type KindSource, kindAliases, namesError } from '#upgrade';
 import { costViolationKind } from '../costs/fault-costs.ts';
 import { type Crash, crashKey, crashOf, framesKey, mayBeAbort, sanitizerKey, sanitizerText } from '../crash.ts';
 import { finalChecker } from '../judge-final-check.ts';
@@ -22,13 +22,16 @@ import type { Violation } from './violation.ts';
 export type JudgedViolations = Pick<Judgement, 'verdict' | 'findings' | 'facts' | 'plan'>;
 
 /** A judgement with a single violation. */
-export type JudgementPart = Required<Pick<Violation, 'aliases'>> & Omit<Part, 'report' | 'threads' | 'onRealNodes'>;
+export type JudgementPart = Required<Pick<Violation, 'aliases' | 'lapsedKinds'>> &
+  Omit<Part, 'report' | 'threads' | 'onRealNodes' | 'earlier'>;
 
 type Kind = KindSource & Pick<Violation, 'family' | 'isCustom'> & Partial<Pick<Violation, 'place'>>;
 type Report = NonNullable<KindSource['report']>;
 type ReportKind = Kind & Readonly<{ report: Report }>;
-/** `onRealNodes`: the kind that a simulated crash has there; absent: the same. */
-type Part = Kind & Readonly<{ judgement: JudgedViolations; onRealNodes?: string }>;
+/** `onRealNodes`: the kind that a simulated crash has there; absent: the same. `earlier`: those that earlier releases gave a crash. */
+type Part = Kind & Readonly<{ judgement: JudgedViolations; onRealNodes?: string; earlier?: readonly EarlierKind[] }>;
+/** `isTelling`: it names an error or a function. */
+type EarlierKind = Readonly<{ kind: string; isTelling: boolean }>;
 
 /** One lost write has each of these names, depending on which operations happen to see it. */
 const ofLostWrites: readonly string[] = [
@@ -98,7 +101,14 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
         const message = facts.simulation === undefined && mayBeAbort(one.exit) ? '' : one.crash.message;
         const frames = isStackOfSimulator ? crashOf(one).frames : one.crash.frames;
         const onRealNodes = kindOf({ ...one.crash, frames, message }).kind;
+        const earlier = (one.crash.earlierMessages ?? []).flatMap((words) =>
+          [one.crash.frames, frames].map((stack) => {
+            const crash = { ...one.crash, frames: stack, message: words };
+            return { kind: kindOf(crash).kind, isTelling: namesError(words) || crashKey(crash, []).functions !== null };
+          }),
+        );
         return {
+          earlier,
           ...bySanitizer(one.crash, plain, { sort: 'crash', status: one.status }),
           ...(onRealNodes !== plain.kind && { onRealNodes }),
           judgement: inRule('crash', { unexpectedExits: [one] }),
@@ -153,13 +163,20 @@ function deadlockPlace(threads: readonly ThreadStack[] = []): string | null {
 }
 
 /** Different programs may end in the same words, so the kind of a report names the role of its node. */
-function withRole({ report: source, threads, onRealNodes, ...part }: Part): JudgementPart {
+function withRole({ report: source, threads, onRealNodes, earlier = [], ...part }: Part): JudgementPart {
   const { facts, plan } = part.judgement;
   const [report] = [...facts.unexpectedExits, ...facts.alarms, ...(facts.loggedCrashes ?? [])];
   const role = report && hasSeveralRoles(plan) ? roleOfNode(plan, report.node) : undefined;
   const inRole = (kind: string): string => (role === undefined ? kind : `${role.name}: ${kind}`);
   const aliases = kindAliases({ kind: part.kind, report: source, threads }, plan.nodes, inRole);
-  return { ...part, kind: inRole(part.kind), aliases: [...aliases, ...[onRealNodes ?? []].flat().map(inRole)] };
+  const kindsOf = (isTelling: boolean): readonly string[] =>
+    earlier.flatMap((one) => (one.isTelling === isTelling && one.kind !== part.kind ? inRole(one.kind) : []));
+  return {
+    ...part,
+    kind: inRole(part.kind),
+    aliases: [...aliases, ...[onRealNodes ?? []].flat().map(inRole), ...kindsOf(true)],
+    lapsedKinds: kindsOf(false),
+  };
 }
 
 type CrashedNode = Readonly<{ node: string; atNs?: number; crash: Crash }>;

@@ -19,6 +19,8 @@ export type Violation = Readonly<{
   kind: string;
   /** Other kinds by which suites and stored runs may name it (default: none). */
   aliases?: readonly string[];
+  /** The kinds without any error that earlier releases gave it. Other crashes had them too, so they name nothing (default: none). */
+  lapsedKinds?: readonly string[];
   /** Whether too little was recorded to trust its kind. Then any violation with its `check` counts as the same (default: false). */
   isRough?: boolean;
   family: ViolationFamily;

@@ -140,7 +140,7 @@ type Sign = Readonly<{ trouble: Trouble; violation: Violation }>;
 function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources): readonly Sign[] {
   const parts = splitJudgement(whole);
   const added = addedFaults(course.ops);
-  const signs = parts.flatMap(({ kind, family, judgement, place = null, isCustom }): readonly Sign[] => {
+  const signs = parts.flatMap(({ kind, family, judgement, place = null, isCustom, lapsedKinds }): readonly Sign[] => {
     const trouble = troubleOf(judgement, course, sources);
     if (trouble === null) return [];
     const { moment } = trouble;
@@ -165,6 +165,7 @@ function signsOf(whole: JudgedViolations, course: Course, sources: CauseSources)
     const violation: Violation = {
       kind: place === null ? `${kind}${words}` : kind,
       ...(aliases.size > 0 && { aliases: Array.from(aliases, (one) => `${one}${words}`) }),
+      ...(lapsedKinds.length > 0 && { lapsedKinds: [...new Set(lapsedKinds)] }),
       family,
       sentence:
         (whole.plan.firstBuild !== undefined && earlier.length > 0 ? "On the baseline's data: " : '') +

@@ -15,5 +15,5 @@ export { stepFault } from '../test-files/step-fault.ts';
 export { testFileSchema } from '../test-files/test-file.ts';
 export { testFileText } from '../test-files/test-file-text.ts';
 export { withoutEmptySteps, writtenSteps } from '../test-files/written-steps.ts';
-export { entriesFor } from '../triage/known-findings.ts';
+export { entriesFor, renewalOf } from '../triage/known-findings.ts';
 export { runsTestedFiles } from '../triage/same-build.ts';

@@ -62,3 +62,14 @@ export function entriesFor(
   const plain = own.filter((fingerprint) => known.includes(fingerprint));
   return [...withTrigger, ...plain.map((fingerprint) => ({ fingerprint, sorts: null }))];
 }
+
+/** Why an entry that has covered this crash in an earlier release no longer does, as a part of a sentence. Undefined: there is none. Pure. */
+export function renewalOf(
+  { lapsedKinds = [] }: Violation,
+  system: string | null,
+  known: readonly string[],
+): string | undefined {
+  const lapsed = lapsedKinds.map((kind) => fingerprintOf({ kind }, system));
+  const entry = known.find((fingerprint) => lapsed.some((one) => fingerprint.startsWith(one)));
+  return entry && `the entry ${entry} of "known" names no error, so it covers no crash: renew it`;
+}

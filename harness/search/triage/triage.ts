@@ -11,7 +11,7 @@ import { isSameViolation, mayFollow, saysLittle } from '../lab/related-violation
 import { storedViolations } from '../lab/repeatable-run.ts';
 import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import type { Compared, Comparisons, TroubleQuestion } from './comparisons.ts';
-import { entriesFor } from './known-findings.ts';
+import { entriesFor, renewalOf } from './known-findings.ts';
 import { knownStanding } from './known-standing.ts';
 import { observed, type Symptom } from './observed.ts';
 import { isKin } from './outcome-in.ts';
@@ -184,6 +184,8 @@ export class Triage {
       ...this.#attempts(violation, all),
     };
     let standing = await knownStanding(suspect, entriesFor(violation, systemOfPlan(run.plan), known));
+    const renewal = standing.is === 'new' ? renewalOf(violation, systemOfPlan(run.plan), known) : undefined;
+    if (renewal !== undefined) standing = { ...standing, evidence: renewal };
     let failedAgain: Triaged['failedAgain'];
     if (standing.is !== 'known' && baseline !== null) {
       const isBrief = !continues && this.#newKinds.size > 0;

@@ -1,0 +1,29 @@
+import { firstErrorLine } from './first-error-line.ts';
+
+/** An entry of a log begins with its time or its level. */
+const entry =
+  /^\[?(?:\d{4}[-/]\d\d[-/]\d\d|\d\d:\d\d:\d\d|(?:ts|time|level)=|(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERR(?:OR)?|FATAL)\b)|^\[(?:trace|debug|info|warn(?:ing)?|err(?:or)?|fatal)\]/;
+const frame = /^(?:at |from \S+:\d|File "|#\d+ |\d+: |\.\.\. |what\(\):|\S+:\d+(?: \+0x.*)?$|\(\w+ [\d.]+\) )/;
+/** Runtimes draw it below the source code that they quote. */
+const pointer = /^\s*[\^~]+$/;
+
+/**
+ * Some programs indent their whole log below a banner. This takes that margin away, so that only the lines of a stack trace and the
+ * details of an error stay indented. Pure.
+ */
+export function unindentedLog(lines: readonly string[]): readonly string[] {
+  let margin = '';
+  let isBelowError = false;
+  return lines.map((line, at) => {
+    const text = line.trimStart();
+    if (text === '') return line;
+    const indent = line.slice(0, -text.length);
+    if (!indent.startsWith(margin)) margin = '';
+    const isOfTrace = frame.test(text) || pointer.test(text) || pointer.test(lines[at + 1] ?? '');
+    const isDetail = indent !== '' && !entry.test(text) && (isOfTrace || (isBelowError && indent !== margin));
+    isBelowError = isDetail || firstErrorLine([text]) === 0;
+    if (isDetail) return indent === margin ? line : line.slice(margin.length);
+    margin = indent;
+    return text;
+  });
+}
