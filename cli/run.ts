@@ -81,6 +81,7 @@ export async function runCommand(
       runner,
       store,
       known,
+      entries: knownBugs(system),
       carry,
       open: async (plan) => system.open(plan),
     });

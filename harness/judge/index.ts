@@ -54,6 +54,7 @@ export {
   stackText,
 } from './crash.ts';
 export { firstRequests } from './disturbances.ts';
+export { type Ease, easeText, parseEase } from './failure/ease.ts';
 export type { Finding } from './failure/finding.ts';
 export { fingerprintOf, fingerprintOfSentence, fingerprintsOf, systemOfPlan } from './failure/fingerprint.ts';
 export { isExpired, knownBugOf, knownBugSchema, knownEntryLine } from './failure/known-bug.ts';

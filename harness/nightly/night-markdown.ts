@@ -60,7 +60,7 @@ function unseenSections(bug: Bug, testPath?: (bug: Bug) => string): readonly (re
   const { id, fingerprint, isKnown } = bug;
   const lines = [
     `Reproduce: ${bugCommand(bug, testPath?.(bug))}`,
-    ...(isKnown ? [] : [`Entry for "known": ${knownEntryLine(fingerprint)}`]),
+    ...(isKnown ? [] : [`Entry for "known": ${knownEntryLine({ fingerprint })}`]),
   ];
   return [[`## ${stateWord(bug)}: ${id}`], block(lines)];
 }

@@ -149,7 +149,9 @@ export function findingAnswer(finding: NightlyFailure, { records, bugs = [] }: N
       toCopy('Files', directory && shownPath(directory)),
       toCopy('Reproduce', isReplayed ? commandOn('replay', directory) : reproduceCommand(first, store)),
       toCopy('After a fix', retestCommand(first, runs)),
-      ...(state === 'known' ? [] : [entryPart([finding])]),
+      ...(state === 'known'
+        ? []
+        : [entryPart([{ ...finding, ...(first.fails !== undefined && { fails: first.fails }) }])]),
     ],
   ];
 }

@@ -23,7 +23,7 @@ export function testRows(records: readonly NightRecord[]): readonly TestRow[] {
 export function warningLines(warnings: NightSummary['warnings'] = []): readonly string[] {
   return warnings.flatMap(({ fingerprint, covered }) => [
     `Warning: the known entry ${fingerprint} is too wide, and can hide a new bug. It has covered these findings. Replace it by those that you know:`,
-    ...covered.map((one) => `  ${knownEntryLine(one.fingerprint, one.sentence)}`),
+    ...covered.map((one) => `  ${knownEntryLine(one, one.sentence)}`),
   ]);
 }
 

@@ -2,6 +2,7 @@ import { type BugTools, BugWorker, type Step } from './bug-work.ts';
 import { type CommandTimes, chooseTest, expectedMs, turnMs } from './choose-test.ts';
 import { hasVerdict, isSpoiled, type NightRecord } from './night.ts';
 import { triesMax } from './night-problems.ts';
+import { knownWord } from './subcommand/known-today.ts';
 import type { CommandOutcome, CommandRequest } from './subcommand/run-command.ts';
 import type { Suite, SuiteTest } from './suite.ts';
 
@@ -102,7 +103,7 @@ class Performer {
     const fits = (): boolean => hasTime() && (step.kind === 'regression' ? nowMs() < halfMs : this.fits(step));
     // Without a list, a control needs no experiments about its findings.
     const isSorted = step.kind !== 'control' || suite.known.length > 0;
-    const known = isSorted ? suite.known.map(({ fingerprint }) => fingerprint) : undefined;
+    const known = isSorted ? suite.known.map(knownWord) : undefined;
     const outcome = { ...step, ...(await run({ ...step, known, timeLimitMs: Math.ceil(endMs - nowMs()) })) };
     const ended = nowMs() >= endMs && lacksTime(outcome) ? { ...outcome, isCutOff: true } : outcome;
     record(ended);

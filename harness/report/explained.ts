@@ -31,6 +31,8 @@ export type Explained = Readonly<{
   needsDataLoss?: boolean;
   /** The `triggerSorts` of the steps that are enough, or else of the last step that it needs. Absent: they are not known. */
   needs?: readonly string[];
+  /** The `fails` of its entry of `known`: the rate of `enough`, and what its steps were shown to need. Absent: that is not known. */
+  fails?: string;
   /** Only for a race: the functions in which threads have to wait. */
   racing?: readonly string[];
   trigger: Trigger | null;

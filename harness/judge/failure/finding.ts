@@ -14,6 +14,8 @@ export type Finding = Told &
     names?: Readonly<{ own: string; aliases: readonly string[] }>;
     /** Whether experiments have shown the trigger that its own fingerprint names. Otherwise that names all earlier faults (default: false). */
     isExplained?: boolean;
+    /** How easily it has shown in experiments, for its entry of `known`. Absent: that was not measured. */
+    fails?: string;
     /** Whether it is wrong data, which is the usual consequence of other wrong data in its run (default: false). */
     isWrongData?: boolean;
     /** Absent: it is new, unless the suite of a night lists its fingerprint. */

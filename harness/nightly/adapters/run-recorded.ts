@@ -65,7 +65,17 @@ function finalRecord(ended: NightRecord, soFar: NightRecord | undefined): NightR
 function findingsOf(record: NightRecord): readonly Finding[] {
   const { fingerprint, sentence, directory, reproduce } = record;
   if (fingerprint === null) return [];
-  const keys = ['names', 'isExplained', 'isWrongData', 'evidence', 'reasonId', 'standing', 'entry', 'hinders'] as const;
+  const keys = [
+    'names',
+    'fails',
+    'isExplained',
+    'isWrongData',
+    'evidence',
+    'reasonId',
+    'standing',
+    'entry',
+    'hinders',
+  ] as const;
   const details = keys.flatMap((key) => (record[key] === undefined ? [] : [[key, record[key]] as const]));
   return [
     { ...Object.fromEntries(details), fingerprint, sentence, exitWords: record.exitWords, directory, reproduce },

@@ -1,6 +1,6 @@
 /** Decides what the experiments have shown. The result is data, and explanation-words.ts makes its sentences. */
 
-import type { Violation } from '#harness/judge';
+import { easeText, parseEase, type Violation } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
 import type { Enough, Explained } from '#harness/report';
 import type { WatchedHold } from '#simulator';
@@ -21,7 +21,15 @@ import type { StruckCall } from './struck-call.ts';
 /** The fields are those of `Explained`. */
 export type Conclusion = Pick<
   Explained,
-  'kind' | 'needsNoFault' | 'needs' | 'needsDataLoss' | 'racing' | 'episodes' | 'freshRunsInVain' | 'directories'
+  | 'kind'
+  | 'needsNoFault'
+  | 'needs'
+  | 'fails'
+  | 'needsDataLoss'
+  | 'racing'
+  | 'episodes'
+  | 'freshRunsInVain'
+  | 'directories'
 > &
   Readonly<{
     trigger: StepTrigger | HoldTrigger | null;
@@ -81,12 +89,14 @@ export function conclusion(given: Answers, { found, isCutShort }: Circumstances)
   const failing = milder?.failing ?? last?.failing;
   const shown = shownTrigger(answers, found);
   const needs = neededSorts(answers);
+  const fails = failsText(answers);
   const needsDataLoss = isDataLossNeeded(answers, found);
   const gap = gapOf(answers, { isCutShort, hasTrigger: shown !== null });
   return {
     kind: found.violation.kind,
     needsNoFault: last?.kept.length === 0,
     ...(needs !== null && { needs }),
+    ...(fails !== null && { fails }),
     ...(needsDataLoss === true && { needsDataLoss }),
     trigger: shown?.trigger ?? null,
     enough: best && {
@@ -110,6 +120,28 @@ export function conclusion(given: Answers, { found, isCutShort }: Circumstances)
       result: (best?.run ?? failing)?.files.directory ?? null,
     },
   };
+}
+
+/** An entry has to fit into a line of the screen. */
+const failsLengthMax = 44;
+
+/** It has only what twins have shown to be needed, or the same bug would later seem to come from easier steps. */
+function failsText(answers: Answers): string | null {
+  const ease = answers.fresh?.isMinimal === true ? answers.fresh.ease : null;
+  if (ease === null || ease.failed === 0 || ease.steps.length === 0) return null;
+  const { twins = [] } = shownAnswers(answers).milder ?? {};
+  const passed = twins.flatMap(({ difference, run }) => (run.outcome === 'passes' ? difference.kind : []));
+  const needed = [
+    ...(passed.includes('across-call') ? ['aimed'] : []),
+    ...(passed.includes('one-node') ? ['wide'] : []),
+  ];
+  const steps = ease.steps.map((step, at) =>
+    step.replaceAll(/(aimed|wide) /g, (all, word: string) =>
+      at === ease.steps.length - 1 && needed.includes(word) ? all : '',
+    ),
+  );
+  const text = easeText({ ...ease, steps });
+  return text.length <= failsLengthMax && parseEase(text) !== null ? text : null;
 }
 
 /** A step is called the trigger only if a run that differs in nothing else has passed. */

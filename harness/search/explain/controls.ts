@@ -25,6 +25,13 @@ export class Controls {
     this.#passed.push({ live, rounds });
   }
 
+  /** Whether a run has passed without each one of the `enough` steps, and with all the others. */
+  needsEach(enough: readonly number[]): boolean {
+    const isWithout = (left: number, live: readonly number[]): boolean =>
+      enough.every((index) => live.includes(index) === (index !== left));
+    return enough.every((left) => this.#passed.some(({ live }) => isWithout(left, live)));
+  }
+
   /** The repetitions that have passed without some of the `enough` steps. Any other step may have hidden the failure. */
   rounds(enough: readonly number[]): number {
     return this.#passed

@@ -1,12 +1,15 @@
 import { invariant } from '#foundation';
+import type { Ease } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
 import { endingWith, withMuted, withoutRaces } from '../lab/edit-plan.ts';
+import { compareEase } from './compare-ease.ts';
 import { Controls } from './controls.ts';
 import { type Experiment, type Experimenter, type Failed, odds, type Passed } from './experimenter.ts';
 import { freshPlan, liveSteps, type Round, withFreshWaits, withUsualLoad } from './fresh-plans.ts';
 import { courseOf, isOwnTwin, likelySteps } from './last-step.ts';
 import { canSpareData, withoutDataLoss } from './milder-twins.ts';
 import { and } from './node-names.ts';
+import { stepNames } from './step-names.ts';
 import { asHappened, atAnyMoment } from './without-cues.ts';
 
 /** `rounds`: the candidates, the smallest first. `last`: the index of the last step that the stored run needs. */
@@ -23,6 +26,8 @@ export type FreshSearch = Readonly<{
   isLossShown?: boolean;
   /** Whether kills must not take the place of power failures, because they would lead to another bug (default: false). */
   keepsDataLoss?: boolean;
+  /** That of an entry of `known`. The measurement goes on until it tells whether the failure comes more easily (default: none). */
+  listed?: Ease | undefined;
   /** Plans with a round that have failed already. `isOnce`: they are the stored plan with other seeds, and do not repeat it (default: none). */
   proven?: Readonly<{ round: Round | undefined; plans: readonly RunPlan[]; isOnce?: boolean }> | undefined;
 }>;
@@ -95,6 +100,22 @@ export class EnoughSteps {
     return this.#missingRounds() === 0 && this.measured.filter(hasFailed).length >= measuring.quick;
   }
 
+  /** The steps of `best`, and how often they have failed in the measured runs. Null: there are none. */
+  get ease(): Ease | null {
+    const { measured, best } = this;
+    if (best === null) return null;
+    const tries = measured.reduce(
+      (sum, run) => sum + (run.outcome === 'fails' ? roundsToFail(run, best.rounds) : best.rounds),
+      0,
+    );
+    return { failed: measured.filter(hasFailed).length, tries, steps: stepNames(best.round, best.run.plan) };
+  }
+
+  /** Whether each step of `best` was shown to be needed. */
+  get isMinimal(): boolean {
+    return this.best !== null && this.#controls.needsEach(this.best.round.live);
+  }
+
   /** Whether the budget has room for so many more runs like the best, beside those that measure it. */
   hasRoomFor(runs: number): boolean {
     return this.best !== null && this.#search.lab.left() >= (runs + measuring.least) * this.best.run.cost;
@@ -105,7 +126,11 @@ export class EnoughSteps {
     const { best, measured } = this;
     const { stored, lab, isGuess = false } = this.#search;
     if (best === null) return;
-    while (measured.length < measuring.quick || (measured.length < this.#wantedRuns() && lab.left() > 0)) {
+    while (
+      measured.length < measuring.quick ||
+      (measured.length < this.#wantedRuns() && lab.left() > 0) ||
+      this.#mayBeEasier()
+    ) {
       const { plan, rounds } = freshPlan(stored, best.round, this.#seed(measuring.firstSeed + measured.length));
       // After a guess, one of these runs becomes the failing twin.
       const how = { failing: odds.likely, keepsMessages: isGuess };
@@ -133,13 +158,13 @@ export class EnoughSteps {
   }
 
   #missingRounds(): number {
-    const { measured, best } = this;
-    const whole = best?.rounds ?? 1;
-    const rounds = measured.reduce((sum, run) => sum + (run.outcome === 'fails' ? roundsToFail(run, whole) : whole), 0);
-    return this.#controls.missingRounds(best?.round.live ?? [], {
-      failures: measured.filter(hasFailed).length,
-      rounds,
-    });
+    const { failed: failures = 0, tries: rounds = 0 } = this.ease ?? {};
+    return this.#controls.missingRounds(this.best?.round.live ?? [], { failures, rounds });
+  }
+
+  #mayBeEasier(): boolean {
+    const [{ ease }, { listed }] = [this, this.#search];
+    return ease !== null && listed !== undefined && compareEase(ease, listed) === 'open';
   }
 
   /** The first part of `find`. True: a candidate has failed. @throws OutOfTime */

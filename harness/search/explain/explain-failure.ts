@@ -1,6 +1,6 @@
 /** Explains a failing simulated run by experiments. A run repeats exactly, so one thing can be changed while all before it stays the same. */
 
-import type { Violation } from '#harness/judge';
+import type { Ease, Violation } from '#harness/judge';
 import { type ClockMargin, type Explained, removeRun } from '#harness/report';
 import { readOps } from '#harness/stored';
 import { type RepeatableRun, storedViolations } from '../lab/repeatable-run.ts';
@@ -57,6 +57,8 @@ export type ExplainedFailure = Readonly<{
   others: readonly SideFailure[];
   /** Whether `explained.needs` is all that the failure needs. Otherwise an earlier step of another sort may be needed too. */
   isSettled: boolean;
+  /** The steps that are enough, with their rate. Absent: none are known, or they need the delay of a thread. */
+  ease?: Ease;
 }>;
 
 /** An explanation may cost this many times what its run did, or `least` if that is more. The last experiment may go beyond that. */
@@ -109,8 +111,10 @@ async function explainWith(
     isCutShort && (answers.fresh?.best?.run ?? found).plan.races !== undefined && explained.racing === undefined;
   const isSettled = !mayBeRace && (explained.needsNoFault || explained.enough !== null || isTelling(answers.stored));
   const avoided = avoidedIn(answers, explained);
+  const ease = explained.needsNoFault ? { failed: 1, tries: 1, steps: [] } : answers.fresh?.ease;
   return {
     explained,
+    ...(ease && explained.racing === undefined && { ease }),
     avoided,
     seen: lab.seen,
     others: lab.others.all,

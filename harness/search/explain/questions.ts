@@ -1,5 +1,6 @@
 /** The order of the questions of an explanation. docs/contributing/search.md has the reasons. All effects go through the `Experimenter`. */
 
+import type { Ease } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
 import { policy, tellingSorts, triggerSorts } from '#nemesis';
 import { varied } from '../lab/edit-plan.ts';
@@ -33,6 +34,8 @@ export type Questions = Readonly<{
   suspected?: readonly string[];
   /** Whether the questions end as soon as the trigger is shown to be a suspected one (default: false). */
   endsAtSuspect?: boolean;
+  /** That of an entry of `known` with which the failure is compared (default: none). */
+  listedEase?: Ease;
   /** What the comparison with a baseline has shown (default: nothing). */
   failedAgain?: FailedAgain | undefined;
 }>;
@@ -154,6 +157,7 @@ async function askOfWholeRun(questions: Questions, answers: Answers, exact: Expe
     keepsDataLoss: isAnyFailedStart || (milder.needsDataLoss && isSuspected(['restart'])),
     isLossShown: milder.needsDataLoss,
     isThorough: suspected !== undefined,
+    listed: questions.listedEase,
     proven: failedAgain && failedAgain.round === undefined ? asRound(failedAgain, last.kept, found) : undefined,
   });
   answers.fresh = fresh;

@@ -17,7 +17,7 @@ import { hasTrigger } from '../triage/known-findings.ts';
 import { OldTime } from '../triage/old-time.ts';
 import { Scouts } from '../triage/scouts.ts';
 import { isNew } from '../triage/suspect.ts';
-import { Triage, type TriagedRun } from '../triage/triage.ts';
+import { Triage, type TriagedRun, type TriageParts } from '../triage/triage.ts';
 import { FaultShares } from './fault-shares.ts';
 import { HuntExplainer } from './hunt-explainer.ts';
 import type { HuntLog } from './hunt-log.ts';
@@ -35,7 +35,7 @@ import { TimeForRuns } from './time-for-runs.ts';
 
 /** `leftMs`: the time until `deadline`. `save` stores the record. */
 export type HuntFindingsParts = Omit<HuntContext, 'known'> &
-  Readonly<{ known: readonly string[] }> &
+  Pick<TriageParts, 'known' | 'entries'> &
   Pick<OpenedHunt, 'combinations' | 'isSimulated'> &
   Readonly<{ system: TestedSystem; record: HuntRecord; lab: Laboratory; deadline: AbortSignal; leftMs: () => number }> &
   Readonly<Record<'say' | 'log', (line: string) => void> & { lines: HuntLog; save: () => void }>;

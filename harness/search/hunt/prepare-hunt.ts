@@ -130,10 +130,11 @@ async function prepareWorld(
   const clusters = isSimulated ? null : resources.use(await governorFor(parts));
   const lab = resources.use(new Laboratory(parts, clusters));
   const change = resources.use(isSimulated && baseline !== undefined ? new Change(baseline) : null);
-  const known = (parts.known ?? []).map(({ fingerprint }) => fingerprint);
+  const { known: entries = [] } = parts;
+  const known = entries.map(({ fingerprint }) => fingerprint);
   const carry = isSimulated ? undefined : parts.carry;
   const findings = resources.use(
-    await HuntFindings.open({ ...parts, known, carry, lab, save: () => ending.save() }, change),
+    await HuntFindings.open({ ...parts, known, entries, carry, lab, save: () => ending.save() }, change),
   );
   const learning = resources.use(
     new HuntLearning(system.name, parts.memory, say, isSimulated ? undefined : environment),

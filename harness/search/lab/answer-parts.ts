@@ -78,10 +78,10 @@ export function runParts(directory: string | null, command?: string): readonly A
 }
 
 /** The lines that can be pasted under `known`. If there are several, each has the beginning of its sentence. */
-export function entryPart(findings: readonly Pick<Finding, 'fingerprint' | keyof Told>[]): AnswerPart {
+export function entryPart(findings: readonly Pick<Finding, 'fingerprint' | 'fails' | keyof Told>[]): AnswerPart {
   const label = 'Entry for "known"';
-  const items = findings.map(({ fingerprint, ...told }) => {
-    const line = knownEntryLine(fingerprint, findings.length > 1 ? failureWords(told).what : undefined);
+  const items = findings.map(({ fingerprint, fails, ...told }) => {
+    const line = knownEntryLine({ fingerprint, fails }, findings.length > 1 ? failureWords(told).what : undefined);
     return oneLine(line, screenSize.columns - `${label}: `.length);
   });
   return { label, items, isToCopy: true, itemsMin: 1 };

@@ -11,7 +11,7 @@ import { entriesFor, exactNeeds } from './known-findings.ts';
 import { isNew } from './suspect.ts';
 import { Triage, type TriagedRun, type TriageParts } from './triage.ts';
 
-type Sorting = Pick<TriageParts, 'runner' | 'store' | 'known' | 'open' | 'namesTriggers' | 'carry'>;
+type Sorting = Pick<TriageParts, 'runner' | 'store' | 'known' | 'entries' | 'open' | 'namesTriggers' | 'carry'>;
 
 /** The findings of a single run, and of the experiments that have sorted them. The new ones come first. An error loses only the experiments. */
 export async function findingsOfRun(

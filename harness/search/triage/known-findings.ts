@@ -1,6 +1,6 @@
 /** Which violations an entry of `known` covers. */
 
-import { fingerprintOf, fingerprintsOf, type Violation } from '#harness/judge';
+import { type Ease, fingerprintOf, fingerprintsOf, type Violation } from '#harness/judge';
 import { heldFunctions } from '#harness/plan';
 import { raceSort, shortName, tellingSorts } from '#nemesis';
 import { saysLittle } from '../lab/related-violations.ts';
@@ -27,8 +27,8 @@ export function hasTrigger(fingerprint: string): boolean {
   return fingerprint.includes('-');
 }
 
-/** An entry of `known`. It covers a violation only with one of these `sorts` of trigger; null: with any. */
-export type KnownEntry = Readonly<{ fingerprint: string; sorts: readonly string[] | null }>;
+/** An entry of `known`. It covers a violation only with one of these `sorts` of trigger; null: with any. `eases`: the `fails` of all entries with that fingerprint, if they have to be compared. */
+export type KnownEntry = Readonly<{ fingerprint: string; sorts: readonly string[] | null; eases?: readonly Ease[] }>;
 
 /** The `needs` of an explanation, with one sort for each function of a race. */
 export function exactNeeds({

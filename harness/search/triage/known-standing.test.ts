@@ -6,7 +6,7 @@ import type { ExplainedFailure, FailingRun } from '../explain/explain-failure.ts
 import { densePlan, faultsOf, on } from '../explain/testing/model-laboratory.ts';
 import { entriesFor, fingerprintToList } from './known-findings.ts';
 import { knownStanding } from './known-standing.ts';
-import type { Carried } from './suspect.ts';
+import type { Carried, Suspect } from './suspect.ts';
 
 const lost = (...after: readonly string[]): Violation => violationOfKind('lost write', 'data', after);
 const knownAs = (...needs: readonly string[]): string => fingerprintToList(lost(), 'kv', needs);
@@ -59,6 +59,16 @@ test.each([
   [[], [], 'known'],
 ])('if the known one needs %j, a lost write that needs %j is %s', async (known, needs, standing) => {
   expect(await standingOf(afterBoth, knownAs(...known), { needs })).toBe(standing);
+});
+
+test.each([
+  [{ failed: 6, tries: 6 }, 'new'],
+  [{ failed: 2, tries: 11 }, 'known'],
+])('an entry that has failed in 2 of 16 tries makes a crash in %j %s', async (rate, is) => {
+  const [violation, steps] = [violationOfKind('abort', 'report'), ['kill']];
+  const explain: Suspect['explain'] = async () => ({ ease: { ...rate, steps } }) as unknown as ExplainedFailure;
+  const entry = { fingerprint: 'f', sorts: null, eases: [{ failed: 2, tries: 16, steps }] };
+  expect(await knownStanding({ violation, explain } as Suspect, [entry])).toMatchObject({ is });
 });
 
 test('a run with the known violation is made again without its trigger', async () => {

@@ -1,9 +1,10 @@
 /** An entry of `known` covers one bug. A crash is told from others by its place. A lost write has none, so experiments look for its trigger. */
 
-import type { Standing } from '#harness/judge';
+import { easeText, type Standing } from '#harness/judge';
 import { raceSort, tellingSorts, triggerSorts } from '#nemesis';
 import { sortAliases } from '#upgrade';
 import { withoutHoldsIn } from '../explain/avoidance.ts';
+import { compareEase } from '../explain/compare-ease.ts';
 import { hasOtherFaults } from '../explain/needed-holds.ts';
 import { withMuted, withoutRaces, withoutSceneSorts } from '../lab/edit-plan.ts';
 import { isSameViolation } from '../lab/related-violations.ts';
@@ -13,6 +14,20 @@ import type { Suspect } from './suspect.ts';
 
 /** `entries`: those that may cover the violation, the most exact first. */
 export async function knownStanding(suspect: Suspect, entries: readonly KnownEntry[]): Promise<Standing> {
+  const listedEase = entries.flatMap(({ eases = [] }) => eases).at(-1);
+  const suspected = [...new Set(entries.flatMap(({ sorts }) => sorts ?? []))];
+  // Only the first call makes experiments, and those for the trigger alone would end before they have a rate.
+  const { ease: now } = (listedEase && (await suspect.explain({ suspected, listedEase }))) ?? {};
+  const standing = await standingByTrigger(suspect, entries);
+  const { eases = [] } = entries.find(({ fingerprint }) => fingerprint === standing.knownAs) ?? {};
+  const ease = eases.at(-1);
+  if (now === undefined || ease === undefined) return standing;
+  if (eases.some((one) => ['alike', 'open'].includes(compareEase(now, one)))) return standing;
+  const own = now.steps.length === 0 ? 'without any fault' : easeText(now);
+  return { is: 'new', evidence: `fails ${own}, and the known bug only ${easeText(ease)}` };
+}
+
+async function standingByTrigger(suspect: Suspect, entries: readonly KnownEntry[]): Promise<Standing> {
   const wide = entries.find(({ sorts }) => sorts === null);
   if (wide !== undefined) return { is: 'known', knownAs: wide.fingerprint };
   if (entries.length === 0) return { is: 'new' };

@@ -14,7 +14,7 @@ export type Suspect = Readonly<{
   canExplain: boolean;
   /** Only the first call makes experiments. Null: the run does not repeat, or experiments are switched off. */
   explain(
-    question: Partial<Pick<ExplainRequest, 'suspected' | 'endsAtSuspect' | 'deadline'>>,
+    question: Partial<Pick<ExplainRequest, 'suspected' | 'endsAtSuspect' | 'listedEase' | 'deadline'>>,
   ): Promise<ExplainedFailure | null>;
   /** Runs another plan, whose other violations get a standing too. Null: the time is over. */
   attempt(plan: RunPlan): Promise<Observed | null>;

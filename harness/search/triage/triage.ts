@@ -1,17 +1,18 @@
 /** Gives each violation of a run its standing. A run needs no attention only if none of its violations does. */
 
 import { oneLine } from '#foundation';
-import { type Standing, systemOfPlan, type Violation } from '#harness/judge';
+import { parseEase, type Standing, systemOfPlan, type Violation } from '#harness/judge';
 import { type RunPlan, traitsOf } from '#harness/plan';
 import { briefFailure } from '#harness/report';
 import { readPlan, runFiles } from '#harness/stored';
+import type { KnownBug } from '#interfaces';
 import { discardOthers, type ExplainedFailure, explainFailure, type FailingRun } from '../explain/explain-failure.ts';
 import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
 import { isSameViolation, mayFollow, saysLittle } from '../lab/related-violations.ts';
 import { storedViolations } from '../lab/repeatable-run.ts';
 import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
 import type { Compared, Comparisons, TroubleQuestion } from './comparisons.ts';
-import { entriesFor, renewalOf } from './known-findings.ts';
+import { entriesFor, type KnownEntry, renewalOf } from './known-findings.ts';
 import { knownStanding } from './known-standing.ts';
 import { observed, type Symptom } from './observed.ts';
 import { isKin } from './outcome-in.ts';
@@ -30,6 +31,8 @@ export type TriageParts = Required<LaboratoryContext> &
     carry?: Carry | undefined;
     /** The fingerprints that a suite lists. */
     known: readonly string[];
+    /** Their entries, which may say how easily each bug has shown (default: none does). */
+    entries?: readonly KnownBug[];
     /** Null: there is no baseline. */
     baseline: Comparisons | null;
     /** Whether the hunt goes on after a new finding (default: false). */
@@ -42,11 +45,16 @@ export type TriagedRun = Readonly<{ directory: string; violations: readonly Tria
 
 type Undecided = Pick<Compared, 'again'> & Readonly<{ violation: Violation; directory: string }>;
 
+/** So many failures are compared with the `fails` of an entry. That takes a whole explanation, and an easier bug is soon among them. */
+const comparedMax = 3;
+
 export class Triage {
   readonly #parts: TriageParts;
   /** The kinds of violation that the baseline has shown to be new. An excuse holds only for its own run. */
   readonly #newKinds = new Map<string, Standing>();
   readonly #seenKinds = new Set<string>();
+  /** The number of failures that were compared with each entry. */
+  readonly #compared = new Map<string, number>();
   readonly #strays = new SideFailures();
   readonly #returned: TriagedRun[] = [];
   /** The runs that have got their standings outside of `sort`. */
@@ -183,7 +191,10 @@ export class Triage {
       },
       ...this.#attempts(violation, all),
     };
-    let standing = await knownStanding(suspect, entriesFor(violation, systemOfPlan(run.plan), known));
+    let standing = await knownStanding(
+      suspect,
+      entriesFor(violation, systemOfPlan(run.plan), known).map((entry) => (explains ? this.#withEase(entry) : entry)),
+    );
     const renewal = standing.is === 'new' ? renewalOf(violation, systemOfPlan(run.plan), known) : undefined;
     if (renewal !== undefined) standing = { ...standing, evidence: renewal };
     let failedAgain: Triaged['failedAgain'];
@@ -210,6 +221,14 @@ export class Triage {
       ...(shown && { shown }),
       ...(failedAgain && { failedAgain }),
     };
+  }
+
+  #withEase(entry: KnownEntry): KnownEntry {
+    const same = this.#parts.entries?.filter(({ fingerprint }) => fingerprint === entry.fingerprint) ?? [];
+    const eases = same.flatMap(({ fails = '' }) => parseEase(fails) ?? []);
+    const count = this.#compared.get(entry.fingerprint) ?? 0;
+    this.#compared.set(entry.fingerprint, count + 1);
+    return eases.length < same.length || count >= comparedMax ? entry : { ...entry, eases };
   }
 
   #noted(compared: Compared, { violation, run }: Suspect): Compared {

@@ -85,7 +85,7 @@ export function commandParts(failure: ReportedFailure, { store }: HuntedSystem, 
     toCopy('Reproduce', reproduce === undefined || isTooLongToPrint(reproduce) ? replay : reproduce),
     toCopy('Shrink', isExplained ? null : shrink),
     toCopy('After a fix', retests ? retested && storeCommand('retest', retested, store) : null),
-    toCopy('Entry for "known"', knownEntryLine(violations[0].fingerprint)),
+    toCopy('Entry for "known"', knownEntryLine(violations[0])),
   ];
 }
 

@@ -193,7 +193,8 @@ export function reportedFailure(group: FindingGroup, { system, store, known }: S
   const needs = violation.needs ?? exactNeeds(explanations[0] ?? violation.failure?.explained);
   const source = { system, directory, reproduce: replay, ...seeded(first) };
   const hinders = [...new Set([first, ...later].flatMap(({ evidence = noEvidence }) => hinderedIn(evidence)))];
-  const own = { ...findingOf(violation, { ...source, needs }), hinders };
+  const { fails } = explanations[0] ?? violation.failure?.explained ?? {};
+  const own = { ...findingOf(violation, { ...source, needs }), ...(fails !== undefined && { fails }), hinders };
   const others = [...alsoSeen.values()].map(({ violation: other, run }) =>
     // Only wrong data shares the trigger of wrong data. With a false trigger, the next night would not accept the fingerprint.
     findingOf(other, { ...source, ...seeded(run), ...(mayFollow(other, violation) && { needs }) }),

@@ -105,7 +105,7 @@ function buildsLines({ sentence, difference }: ReportedFailure, all: readonly Re
 export function knownEntries({ violations }: ReportedFailure): readonly string[] {
   return violations
     .filter(({ standing }) => standing !== 'known')
-    .map(({ fingerprint, sentence }, at) => knownEntryLine(fingerprint, at === 0 ? undefined : sentence));
+    .map((one, at) => knownEntryLine(one, at === 0 ? undefined : one.sentence));
 }
 
 export function comparedLines({ compared, verdict }: HuntedSystem): readonly string[] {
