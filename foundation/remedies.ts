@@ -106,7 +106,7 @@ export const remedies = {
     unfinishedSeed: 'Raise `--seed-limit`.',
     onlyOldBugs: 'Fix that bug, or give the hunt more time, so that some runs can avoid it.',
     behindKnownBug:
-      'The runs with this fault meet a known bug. Give the hunt more time, or leave the fault out of `--nemesis` until the bug is fixed.',
+      'The runs with this fault meet a known bug. Give the hunt more time, or leave the fault out with `--nemesis` or `hunt.without` until the bug is fixed.',
     untried: 'Raise `--time-limit` or `--seeds`.',
     idleCheck: 'This check never had anything to compare. `systems check` tries it alone.',
     neverEffective: 'Correct this action or fault, or stop asking for it.',

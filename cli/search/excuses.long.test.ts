@@ -1,5 +1,6 @@
 /**
- * Crosses each command that can end green with each excuse that it takes, on the tiny store. An old bug alone leaves the command green.
+ * Crosses each command that can end green with each excuse that it takes, on the tiny store. An old bug alone leaves the command green,
+ * unless it is listed and spoils every kill of a hunt.
  * With a new bug beside it, the command is red. The old bug needs a kill, and the new one a pause.
  *
  * Each command runs as the test of a night, so that one execution gives both verdicts. A real night would draw its seeds at random.
@@ -64,15 +65,15 @@ describe('the tiny store', { tags: ['simulator', 'cc'] }, () => {
   afterAll(() => store[Symbol.dispose]());
 
   describe.each([
-    { name: 'an old bug is green', bugs: ['crashesAtStart'] },
+    { name: 'an old bug is not red', bugs: ['crashesAtStart'] },
     { name: 'an old and a new bug is red', bugs: ['crashesAtStart', 'forgetsInPause'] },
   ] as const)('with $name', ({ bugs }) => {
-    const expectEnd = ({ verdict, report }: Night, untested: string): void => {
-      const isGreen = bugs.length === 1;
+    const expectEnd = ({ verdict, report }: Night, untested: string, alone = 'GREEN'): void => {
+      const isAlone = bugs.length === 1;
       expect(report).toMatch(
-        isGreen ? new RegExp(`^GREEN: [^]*${untested}`) : /^RED: .*\nNew: .*(Stale read|Lost write)/,
+        isAlone ? new RegExp(`^${alone}: [^]*${untested}`) : /^RED: .*\nNew: .*(Stale read|Lost write)/,
       );
-      expect(verdict, report).toBe(isGreen ? 'valid' : 'invalid');
+      expect(verdict, report).toBe(isAlone ? (alone === 'GREEN' ? 'valid' : 'unknown') : 'invalid');
     };
 
     test.each<Place>(['the definition', 'the suite', 'a baseline'])(
@@ -80,7 +81,8 @@ describe('the tiny store', { tags: ['simulator', 'cc'] }, () => {
       async (place) => {
         const baseline = place === 'a baseline' ? ` --baseline ${build(['crashesAtStart'])}` : '';
         const ended = await night(`hunt --system ${build(bugs, place)} ${hunting}${baseline}`, place);
-        expectEnd(ended, `Not tested: kill,.* because of ${baseline === '' ? 'ABC-12' : 'a bug of the baseline'}`);
+        if (baseline === '') expectEnd(ended, '[Nn]ot tested: kill.* because of ABC-12', 'UNKNOWN');
+        else expectEnd(ended, 'Not tested: kill,.* because of a bug of the baseline');
       },
     );
 

@@ -142,6 +142,11 @@ export type DefinitionData = Readonly<{
   known?: readonly Readonly<{
     /** Copy it from the report of a hunt, a nightly run or a retest. */
     fingerprint: string;
+    /**
+     * How easily the bug has shown, as the report has it. The entry then covers no failure that comes from easier steps, or much more
+     * often.
+     */
+    fails?: string;
     /** Where the finding is tracked. */
     ticket?: string;
     /** The last day on which it is suppressed, such as `2027-01-31`. */

@@ -40,6 +40,7 @@ import { HuntWorlds } from './hunt-worlds.ts';
 import { PendingFailures } from './pending-failures.ts';
 import { RuleYields } from './rule-yields.ts';
 import { addSighting, type Sightings } from './sightings.ts';
+import { proofOfSurvivedKill } from './survived-kill.ts';
 
 /** `continues`: whether the hunt goes on after a failure (default: false). `simulated`: as for `HuntWorlds`. */
 type Options = Readonly<{ continues?: boolean; simulated?: HuntOffer | string | undefined }>;
@@ -268,13 +269,13 @@ export class HuntRecord {
     // Only a user who has asked for the simulator relies on runs that repeat.
     const isInDoubt = this.hasDiffered && !this.worlds.hasBoth;
     const differs = `no violation was found, but ${this.#name} does not repeat in the simulator`;
+    const avoided = remembered.map((fingerprint) => ({ fingerprint, standing: 'known' }) as const);
+    const findings = [...failures.map(({ violations }) => violations[0]), ...avoided];
     const shown = {
-      wanted: wanted.map((proof) => this.#withAddedRuns(proof)),
+      wanted: [...wanted.map((proof) => this.#withAddedRuns(proof)), ...proofOfSurvivedKill(ofRuns, findings)],
       evidence: together([ofRuns, promises, goals, ofWorlds]),
       ...doubtFields(isInDoubt ? [...doubts, { id: 'notRepeatable', sentence: differs }] : doubts),
     };
-    const avoided = remembered.map((fingerprint) => ({ fingerprint, standing: 'known' }) as const);
-    const findings = [...failures.map(({ violations }) => violations[0]), ...avoided];
     const decided = verdictOf({ ...shown, findings, known });
     const untested = { all: untestedOf(decided.missing), inSentence: untestedOf(doubtedProofs(decided)) };
     return {

@@ -95,11 +95,16 @@ test('a hunt of a given number of seeds is valid, and says what it never tried',
 });
 
 test('the screen of a valid hunt has each limit of its sentence, with its reason', () => {
-  const runs = [known, { ...pause, muted: ['kill'] }, { ...pause, findings: [busy] }, pause];
+  const runs = [
+    { ...known, struck: pause.struck ?? [] },
+    { ...kill, muted: ['pause'] },
+    { ...kill, findings: [busy] },
+    kill,
+  ];
   const screen = unwrapped(huntScreen(huntOf(runs)));
   expect(screen).toMatch(/^VALID: no new finding in 2 valid runs\.\nTested: /);
   expect(screen).toMatch(
-    /^Not tested: kill, because of ABC-12\.\n +power, the workload set \(.*; raise --seeds\)\.\n/m,
+    /^Not tested: pause, because of ABC-12\.\n +power, the workload set \(.*; raise --seeds\)\.\n/m,
   );
   expect(screen).toMatch(/^Unknown: +Run 3/m);
 });
@@ -183,10 +188,19 @@ test('a hunt is unknown if most of its runs are, or if the system has complained
 });
 
 test('a known bug leaves a hunt green, which says what it could not test', () => {
+  const runs = [
+    { ...known, struck: pause.struck ?? [] },
+    { ...kill, muted: ['pause'] },
+  ];
+  expect(reportOf(runs)).toMatch(/^VALID: no new finding in 1 valid run; not tested: pause, because of ABC-12;/);
+  expect(reportOf(runs, { listed: ['pause'] })).toMatch(/^VALID: /);
+  expect(reportOf([...runs, pause])).not.toContain('not tested');
+});
+
+test('a hunt in which a known bug has spoiled every kill is not green', () => {
   const runs = [known, { ...pause, muted: ['kill'] }];
-  expect(reportOf(runs)).toMatch(/^VALID: no new finding in 1 valid run; not tested: kill, because of ABC-12;/);
-  expect(reportOf(runs, { listed: ['kill'] })).toMatch(/^VALID: /);
-  expect(reportOf([...runs, kill])).not.toContain('not tested');
+  expect(reportOf(runs)).toMatch(/^UNKNOWN: .* kill, because of ABC-12/);
+  expect(reportOf([...runs, kill])).toMatch(/^VALID: /);
 });
 
 test('a known bug does not make up for a fault that the user has named, or for all faults', () => {
