@@ -144,6 +144,12 @@ export type CollectedNode = Readonly<{
 }>;
 
 /**
+ * The real paths that the processes of a node were seen to run. `started`: the programs and scripts of those that serve. `loaded`: also their
+ * libraries, and those of their helpers. `words`: a hash of their arguments; null: they hide these, or run a copy in the node's directory.
+ */
+export type RunningCode = Readonly<Record<'started' | 'loaded', readonly string[]> & { words: string | null }>;
+
+/**
  * Something that a node has just done. `write`: it has acknowledged one to a client. `leader-line`: it has logged the text of `leaderLog`.
  * `answer`: the answer of `callee` to a request with these `words` is on its way to the node. Its `firstWords` may have arguments, so they
  * are only compared. Only a simulator sees syncs, renames, lines and answers.
@@ -214,6 +220,8 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   assertions?(): CollectedAssertions;
   /** The files of real nodes with state that a power failure has spared, after `collect`. Absent: none are looked for. */
   offDisk?(): readonly Readonly<{ node: string; path: string }>[];
+  /** Of each local process node that has been ready. Absent: nobody looks. */
+  runningCode?(): readonly RunningCode[];
   /** Stops the nodes (SIGTERM, then SIGKILL) and returns the paths of their files. */
   collect(signal: AbortSignal): Promise<readonly CollectedNode[]>;
 }

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { testFolder } from '#foundation/testing';
 import { likelyCombinations } from '#harness/search';
-import { runsTestedFiles } from '#harness/search/testing';
+import { runsOwnBuild } from '#harness/search/testing';
 import { baselineSystem } from './baseline-system.ts';
 import { loadSystem } from './load-system.ts';
 
@@ -21,8 +21,8 @@ const changed = ['store.c', 'store', 'store.conf', 'main.py', 'pkg/server.py', '
 
 afterEach(() => void vi.unstubAllEnvs());
 
-/** Whether the baseline is the tested build on real nodes. Both runs have recorded the same `images`. */
-async function isOneBuild(keys: readonly [string, string], images?: object) {
+/** Whether the baseline is the tested build on real nodes. Both runs have recorded the same `images`. `ran`: the script that each server was seen with. */
+async function isOneBuild(keys: readonly [string, string], images?: object, ran?: readonly [string, string]) {
   const folder = realpathSync(testFolder('ballotproof-same-build-'));
   const write = (path: string, text: string, isProgram = false): string => {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
@@ -40,9 +40,18 @@ async function isOneBuild(keys: readonly [string, string], images?: object) {
   });
   const environment = keys[0].includes('process') ? 'process' : 'docker';
   const combinations = likelyCombinations(await loadSystem(tested), { environment });
-  const launch = (await baselineSystem(source, tested, [])).sharedLaunch(combinations.plan(combinations.draw(1)));
-  const builds = { now: { source: tested, inputs: null, images }, baseline: { source, inputs: null, images } };
-  return runsTestedFiles(builds, launch);
+  const launch = (await baselineSystem(source, tested, [])).sharedLaunch(
+    combinations.plan(combinations.draw(1)),
+    ran !== undefined,
+  );
+  const [own, other] = (ran ?? []).map((path) => [
+    { started: [join(folder, 'bin/runtime'), join(folder, path)], loaded: [], words: 'a' },
+  ]);
+  const builds = {
+    now: { source: tested, inputs: null, images, code: own },
+    baseline: { source, inputs: null, images, code: other },
+  };
+  return !runsOwnBuild(builds, launch);
 }
 
 test.each([
@@ -68,7 +77,7 @@ test.each([
   ['./store --root .', './store --root .', false],
   ['node --no-warnings .', 'node --no-warnings .', false],
   ['python3 -m pkg', 'python3 -m pkg', false],
-  ['go run ./pkg', 'go run ./pkg', false],
+  ['go run ./pkg', 'go run ./pkg', true],
   ['java -cp lib:. Main', 'java -cp lib:. Main', false],
   ['LD_LIBRARY_PATH=pkg store', 'LD_LIBRARY_PATH=pkg store', false],
   ['exec store', 'exec store-1.0', false],
@@ -85,7 +94,7 @@ test.each([
   ['runtime -m pkg.server', 'runtime -m pkg.server', false],
   ['runtime main:app', 'runtime main:app', false],
   ['runtime -jar app-*.jar', 'runtime -jar app-*.jar', false],
-  ['npm start', 'npm start', false],
+  ['npm start', 'npm start', true],
   ['wrapper', 'wrapper', false],
 ])('"%s" and "%s" are one build: %s', async (now, old, answer) => {
   expect(await isOneBuild([`nodes: 1\nprocess: ${now} {port}`, `nodes: 1\nprocess: ${old} {port}`])).toBe(answer);
@@ -99,6 +108,19 @@ test.each([
 ])('one program with "%s" and with "%s" is one build: %s', async (now, old, answer) => {
   const keys = 'nodes: 1\nprocess: store {port} {data}';
   expect(await isOneBuild([`${keys}\n${now}`, `${keys}\n${old}`])).toBe(answer);
+});
+
+test.each([
+  ['npm start', 'npm start', 'bin/store', 'bin/store', true],
+  ['npm start', 'npm start', 'new/main.py', 'old/main.py', false],
+  ['npm start', 'npm start', 'new/main.py', 'new/main.py', true],
+  ['npm start', 'make run', 'bin/store', 'bin/store', true],
+  ['runtime main.py', 'runtime main.py', 'bin/store', 'bin/store', true],
+  ['SYNC=1 store', 'SYNC=0 store', 'bin/store', 'bin/store', false],
+  ['store store.conf', 'store store.conf', 'bin/store', 'bin/store', false],
+])('"%s" and "%s", which were seen to run %s and %s, are one build: %s', async (now, old, own, other, answer) => {
+  const keys = [`nodes: 1\nprocess: ${now} {port}`, `nodes: 1\nprocess: ${old} {port}`] as const;
+  expect(await isOneBuild(keys, undefined, [own, other])).toBe(answer);
 });
 
 test('two names are one image only if the runs have had the same id', async () => {

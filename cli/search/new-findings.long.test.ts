@@ -104,7 +104,7 @@ describe('a store with an old bug', { tags: ['simulator', 'cc'], timeout: 600_00
     };
     expect(summaryOf(await hunt())).toMatch(/^Also on the baseline: .*a write has no receipt/m);
     writeFileSync(baseline, readFileSync(baseline, 'utf8').replace('./kv', join(dirname(tested), 'kv')));
-    expect(unwrapped(await hunt())).toMatch(/^UNKNOWN: .*\nUndecided: .*\n.* runs the very files of the tested build/);
+    expect(unwrapped(await hunt())).toMatch(/^UNKNOWN: .*\nUndecided: .*\n.* was not seen to run a build of its own/);
   });
 
   test('names the one of two changed functions that never ran', { tags: ['x64'] }, async () => {

@@ -9,7 +9,7 @@ import type { LoadedDefinition } from '../definition-file.ts';
 import { declaredRoles } from '../roles/declared-roles.ts';
 import { configurationIn, holdsCode, isFolder, isProgram, type Word, wordsIn } from './program-files.ts';
 import { sampleLaunch, sampleOnce } from './sample-launch.ts';
-import { runsProject, startedWords } from './started-words.ts';
+import { startedWords } from './started-words.ts';
 import { imageSource } from './versions.ts';
 
 /** How the nodes of a run start. `settings` include the defaults. `image`: the value of `--image`. */
@@ -26,12 +26,17 @@ const imageLine = /^\s*image: *(.*)/gm;
 
 /**
  * If two definitions start their nodes with the same words, apart from the names of images and the paths of files with equal content. Null:
- * a program, an argument, a setting or a file differs, and that may choose another build.
+ * a program, an argument, a setting or a file differs, and that may choose another build. If their servers `areSeenAlike`, the
+ * commands that have led to them may differ.
  */
-export function sharedLaunch(one: Launch, other: Launch): LaunchPaths | null {
+export function sharedLaunch(one: Launch, other: Launch, areSeenAlike: boolean = false): LaunchPaths | null {
   const keys = Object.keys(one.settings).filter((key) => key in other.settings);
   const [words, otherWords] = [wordsOf(one, keys), wordsOf(other, keys)];
-  if (words.length !== otherWords.length || !words.every((word, at) => areAlike(word, otherWords[at]))) return null;
+  if (words.length !== otherWords.length || !words.every((word, at) => areAlike(word, otherWords[at]))) {
+    const isAlike =
+      areSeenAlike && isDeepStrictEqual(configurationOf(one, words, keys), configurationOf(other, otherWords, keys));
+    return isAlike ? { paths: [[], []], hasSameImageNames: true } : null;
+  }
   // The sources in a folder such as `.` do not make another build of a program that only keeps its data there.
   const pathsOf = (own: readonly Word[], others: readonly Word[]): readonly string[] =>
     own.flatMap(({ path, isData }, at) => (isData === true && path !== others[at]?.path ? [] : (path ?? [])));
@@ -39,6 +44,28 @@ export function sharedLaunch(one: Launch, other: Launch): LaunchPaths | null {
     paths: [pathsOf(words, otherWords), pathsOf(otherWords, words)],
     hasSameImageNames: isDeepStrictEqual(imageNames(one), imageNames(other)),
   };
+}
+
+/** All that may configure a local server besides its arguments. A script that writes files or pipes counts as a whole. */
+function configurationOf(
+  { source, definition, form, settings }: Launch,
+  words: readonly Word[],
+  keys: readonly string[],
+): unknown {
+  const ofRoles = declaredRoles(definition).map(({ definition: role }) => {
+    const [script = '', ...others] = orElse(
+      () => JSON.parse(sampleLaunch(role, form, settings)) as readonly unknown[],
+      [],
+    );
+    const [text = '', ...rest] = [String(script), JSON.stringify(others), sampleOnce(role, settings)].map((one) =>
+      one.replaceAll(dirname(source), '.'),
+    );
+    return [/<|>(?!&)|(?<!\|)\|(?!\|)/.test(text) ? text : text.match(/(?<![\w-])\w+=\S*/g), rest];
+  });
+  const files = words
+    .flatMap(({ path }) => (path === null || holdsCode(path) ? [] : isFolder(path) ? configurationIn(path) : path))
+    .filter((path) => !path.startsWith('/dev/'));
+  return [ofRoles, keys.map((key) => settings[key]), new Set(files.map((path) => fileTextOrNull(path)))];
 }
 
 /** `keys`: the settings that count even if no command has them, because a step of `prepare` may use them. */
@@ -70,7 +97,7 @@ function wordsOf(launch: Launch, keys: readonly string[]): readonly Word[] {
 
 /**
  * A service often has the name of a folder, which counts only if an image is built from it. The code of a mounted folder runs if a command
- * names a program in it, or runs a whole project.
+ * names a program in it. One such as `npm start` may run anything.
  */
 function composeWords(file: string): readonly Word[] {
   const text = (fileTextOrNull(file) ?? '').replaceAll(imageLine, '');
@@ -82,8 +109,7 @@ function composeWords(file: string): readonly Word[] {
     ...word.split('/').map((_, at, parts) => parts.slice(at).join('/')),
     `${word.replaceAll('.', '/')}.py`,
   ]);
-  const isRun = (folder: string): boolean =>
-    runsProject(commands) || names.some((name) => isProgram(join(folder, name)));
+  const isRun = (folder: string): boolean => names.some((name) => isProgram(join(folder, name)));
   return words.map((word) => {
     if (built.includes(word.text)) return word;
     if (word.path === null || !isPath(word)) return { ...word, path: null };

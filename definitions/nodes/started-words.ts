@@ -14,9 +14,6 @@ import {
   wordsIn,
 } from './program-files.ts';
 
-/** These run the project in the current folder, and name none of its files. */
-const projectRunner =
-  /\b(?:(?:go|cargo|dotnet|uv|poetry) run|npm|npx|pnpm|yarn|bun|deno|mvn|gradlew?|sbt|lein|mix|make|bundle|rails|flask) /g;
 /** The beginning of a program's path whose end only the shell knows, such as `app-*.jar` or `./kv-$ARCH`. */
 const openPath =
   /[\w./-]*\*(?=\.(?:[jw]ar|dll|so|wasm|[cm]?js|py)\b)|\.\.?\/[\w./-]*\$(?!\S*\.(?:log|pid|sock|txt)\b)/g;
@@ -39,7 +36,6 @@ export function startedWords(script: string, folder: string, definition: string)
     .replaceAll(comment, '')
     .replaceAll(output, ' ')
     .replaceAll(/\$PWD\b|\$\{PWD\}|\$\(pwd\)/g, '.')
-    .replaceAll(projectRunner, '$& . ')
     .replaceAll(openPath, (start) => `${dirname(start)} ${start}`);
   const named = wordsIn(text, folder);
   const starts = new Set(
@@ -63,19 +59,10 @@ export function startedWords(script: string, folder: string, definition: string)
   return [...words, ...loaded.map((path) => ({ text: basename(path), path, index: text.length }))];
 }
 
-/** Whether a command runs the project in its current folder, such as `npm start` or `node .`. */
-export function runsProject(script: string): boolean {
-  const text = `${script.replaceAll(comment, '')} `.replaceAll(projectRunner, '$& . ');
-  return [...text.matchAll(/(?<=\s)\.(?=\/?\s)/g)].some(({ index }) => runsFolder(text, { text: '.', index }));
-}
-
 /** Whether a script, with the words that `startedWords` has added, runs the code of a folder that it names. */
 function runsFolder(script: string, { text, index }: Pick<Word, 'text' | 'index'>): boolean {
   const [before, after] = [script.slice(0, index), script.slice(index + text.length)];
-  const isOfRunner = before.endsWith(' ') && before.slice(0, -1).replaceAll(projectRunner, '\0').endsWith('\0');
-  return (
-    isOfRunner || after.search(openPath) === 1 || after.startsWith('*') || beforeCode.some((one) => one.test(before))
-  );
+  return after.search(openPath) === 1 || after.startsWith('*') || beforeCode.some((one) => one.test(before));
 }
 
 /** The files that a shell script starts, or the files of configuration in `folder` whose names are in any other program. */

@@ -325,6 +325,10 @@ class NodeCluster implements Cluster {
     return this.#members.flatMap(({ node, offDisk }) => (offDisk?.path ? [{ node, path: offDisk.path }] : []));
   }
 
+  runningCode(): ReturnType<NonNullable<Cluster['runningCode']>> {
+    return this.#members.flatMap((node) => node.runningCode ?? []);
+  }
+
   async collect(signal: AbortSignal): Promise<readonly CollectedNode[]> {
     this.#costs?.save(runFiles(this.#parts.runDirectory).costs);
     const restarting = this.#members.filter(({ comesBack }) => comesBack);

@@ -1,12 +1,14 @@
 import { existsSync } from 'node:fs';
 import { waitUntil } from '#foundation';
-import type { FailedStart } from '#interfaces';
+import type { FailedStart, RunningCode } from '#interfaces';
 import type { DrivenParts } from './driven-node.ts';
 import { doNotWait } from './injectors/faulty-node.ts';
 import type { Node } from './node.ts';
 import type { Incarnation } from './node-ends.ts';
 import type { NodeLog } from './node-log.ts';
 import { NodeNotReady } from './node-not-ready.ts';
+import { nodeProcesses } from './node-processes.ts';
+import { runningCode } from './process/running-code.ts';
 
 type ReadinessParts = Pick<DrivenParts, 'system' | 'intervalMs'> &
   Readonly<{
@@ -20,6 +22,8 @@ const readyAsksPerInterval = 10;
 
 /** Waits until a node is ready, and explains why it is not. */
 export class NodeReadiness {
+  /** What it ran when it was first ready; null: that is not known. */
+  code: RunningCode | null = null;
   readonly #node: Node;
   readonly #parts: ReadinessParts;
 
@@ -47,6 +51,9 @@ export class NodeReadiness {
       const current = this.#parts.current();
       if (current !== null) current.recovery = null;
       node.offDisk?.noteReady();
+      const { driver } = node;
+      if (driver.kind === 'program' && driver.processes !== undefined)
+        this.code ??= runningCode(await nodeProcesses(driver), driver.files.directory);
       return;
     }
     const refusal = node.isRunning ? (this.#parts.system.refusal?.(node.node) ?? null) : null;

@@ -113,6 +113,10 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
     if (prepareImage !== undefined) this.replaceImage = async (name) => this.#whileStopped(await prepareImage(name));
   }
 
+  get runningCode(): NodeReadiness['code'] {
+    return this.#readiness.code;
+  }
+
   get isClosed(): boolean {
     return this.#isClosed;
   }

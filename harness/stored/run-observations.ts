@@ -7,6 +7,7 @@ import type {
   NodeRestarts,
   RoleReach,
   RunnerTrouble,
+  RunningCode,
   SeenActivity,
   SeenFinalCheck,
   SeenSetUp,
@@ -74,6 +75,8 @@ export type RunObservations = Readonly<{
   mishaps?: readonly string[];
   /** The files of real nodes with state that a power failure has spared. Absent: none was seen. */
   offDisk?: readonly Readonly<{ node: string; path: string }>[];
+  /** What the processes of local nodes ran. Absent: that was not seen. */
+  code?: readonly RunningCode[];
   /** The attempts to leave the closed network. Absent: none was seen. */
   blocked?: readonly BlockedAttempt[];
   /** The host of each node. Absent: all ran on one machine. */

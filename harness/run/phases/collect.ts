@@ -60,16 +60,20 @@ export async function collect(
 }
 
 /** What the environment has noted about its nodes. */
-function notesOf(cluster: Cluster): Pick<RunObservations, 'mishaps' | 'restarts' | 'stopNotes' | 'offDisk' | 'hosts'> {
+function notesOf(
+  cluster: Cluster,
+): Pick<RunObservations, 'mishaps' | 'restarts' | 'stopNotes' | 'offDisk' | 'code' | 'hosts'> {
   const deviations = cluster.deviations?.() ?? [];
   const restarts = cluster.restarts?.() ?? [];
   const stopNotes = cluster.stopNotes?.() ?? [];
   const offDisk = cluster.offDisk?.() ?? [];
+  const code = cluster.runningCode?.() ?? [];
   return {
     ...(deviations.length > 0 && { mishaps: deviations }),
     ...(restarts.length > 0 && { restarts }),
     ...(stopNotes.length > 0 && { stopNotes }),
     ...(offDisk.length > 0 && { offDisk }),
+    ...(code.length > 0 && { code }),
     ...(cluster.hosts !== undefined && { hosts: cluster.hosts }),
   };
 }

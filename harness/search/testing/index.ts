@@ -16,4 +16,4 @@ export { testFileSchema } from '../test-files/test-file.ts';
 export { testFileText } from '../test-files/test-file-text.ts';
 export { withoutEmptySteps, writtenSteps } from '../test-files/written-steps.ts';
 export { entriesFor, renewalOf } from '../triage/known-findings.ts';
-export { runsTestedFiles } from '../triage/same-build.ts';
+export { runsOwnBuild } from '../triage/same-build.ts';

@@ -6,7 +6,7 @@ import { errorLine, orElse, readJson, UsageError, withoutSecrets } from '#founda
 import { type Change, reachedIn } from '#harness/coverage';
 import { type PlannedTest, type RunPlan, type SimulationOptions, simulatedWith } from '#harness/plan';
 import { programsOf, type RunFiles, readPlan, readSimulationRecord } from '#harness/stored';
-import type { Place } from '#interfaces';
+import type { Place, RunningCode } from '#interfaces';
 import { printPlace } from '#nemesis';
 import { Laboratory, type OpenTest, type Trial } from '../lab/laboratory.ts';
 import { readPlaces } from '../lab/reached-places.ts';
@@ -18,7 +18,15 @@ import {
 } from '../replay/show-difference.ts';
 import { type Inquiry, sameFilesText } from './inquiry.ts';
 import { type Observed, observed, type Symptom } from './observed.ts';
-import { type Inputs, inputsOf, isEqualCopy, runsTestedFiles, type SharedLaunch } from './same-build.ts';
+import {
+  codeOf,
+  haveSameWords,
+  type Inputs,
+  inputsOf,
+  isEqualCopy,
+  runsOwnBuild,
+  type SharedLaunch,
+} from './same-build.ts';
 import { type AnyPlace, isLacking, type PlacesOfBuilds, withStandIns } from './stand-ins.ts';
 
 /** An earlier build. Its functions take a plan of the tested program. */
@@ -34,8 +42,8 @@ export type BaselineSystem = Readonly<{
   open: OpenTest;
   /** Gives them those of their own definition. */
   openAlone: OpenTest;
-  /** Null: the two definitions start their nodes in different ways. */
-  sharedLaunch(plan: RunPlan): SharedLaunch | null;
+  /** Null: the two definitions start their nodes in different ways. `areSeenAlike`: their servers had the same arguments (default: false). */
+  sharedLaunch(plan: RunPlan, areSeenAlike?: boolean): SharedLaunch | null;
   /** The `firstBuild` with which the nodes of a plan begin as this build, or else why they cannot, as a clause. */
   asFirstBuild(plan: RunPlan): NonNullable<RunPlan['firstBuild']> | Readonly<{ obstacle: string }>;
   /** Opens such a plan with the tested definition. */
@@ -44,8 +52,9 @@ export type BaselineSystem = Readonly<{
 
 export type BaselineParts = Readonly<{ system: BaselineSystem; lab: Laboratory; say: (line: string) => void }>;
 
-/** `inputs`: what its nodes have read. `images`: the ids of theirs. */
-export type BaselineTrial = Trial & Readonly<{ inputs: Inputs | null; images: unknown; observed: Observed }>;
+/** `inputs`: what its nodes have read. `images`: the ids of theirs. `code`: what their processes ran. */
+export type BaselineTrial = Trial &
+  Readonly<{ inputs: Inputs | null; images: unknown; code: readonly RunningCode[] | undefined; observed: Observed }>;
 
 /** The places at which faults have `struck` in a run of the tested build, and all that it has `reached`. */
 export type Aims = Readonly<{ struck: readonly AnyPlace[]; reached: readonly Place[] }>;
@@ -73,7 +82,7 @@ export class Baseline {
     return [...this.#symptoms.values()];
   }
 
-  /** Whether a comparison has shown that it runs the files of the tested build. */
+  /** Whether a comparison has not found it to run a build of its own. */
   get isTestedBuild(): boolean {
     return this.#isTestedBuild;
   }
@@ -135,6 +144,7 @@ export class Baseline {
       observed: seen,
       inputs: files && inputsOf(files, read),
       images: files && readJson(files.images),
+      code: files === null ? undefined : codeOf(files),
     };
   }
 
@@ -163,13 +173,18 @@ export class Baseline {
   /** Compares the files of a tested run with those of its `twin`. The calm run stands in for one that the time limit has cut off. */
   async filesBeside(run: Pick<BuildRun, 'files' | 'plan'>, twin: BaselineTrial | null): Promise<Inquiry['files']> {
     const { system, say } = this.#parts;
-    const launch = system.sharedLaunch(run.plan);
-    const { inputs = null, images } = (twin?.judged ? twin : this.calm) ?? {};
+    const { inputs = null, images, code = this.calm?.code } = (twin?.judged ? twin : this.calm) ?? {};
     const builds = {
-      now: { source: system.tested, inputs: inputsOf(run.files), images: readJson(run.files.images) },
-      baseline: { source: system.source, inputs, images },
+      now: {
+        source: system.tested,
+        inputs: inputsOf(run.files),
+        images: readJson(run.files.images),
+        code: codeOf(run.files),
+      },
+      baseline: { source: system.source, inputs, images, code },
     };
-    if (!runsTestedFiles(builds, launch)) return launch !== null && (await isEqualCopy(builds)) ? 'equal' : 'own';
+    const launch = system.sharedLaunch(run.plan, haveSameWords(builds));
+    if (runsOwnBuild(builds, launch)) return launch !== null && (await isEqualCopy(builds)) ? 'equal' : 'own';
     if (!this.#isTestedBuild) say(sameFilesText);
     this.#isTestedBuild = true;
     return 'tested';

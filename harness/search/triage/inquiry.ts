@@ -32,7 +32,7 @@ export type Series = Readonly<{
 }>;
 
 export type Inquiry = Readonly<{
-  /** Whose files the baseline runs: its `own`, `equal` copies of the tested ones, or by mistake the `tested` ones. */
+  /** Whose files the baseline runs: its `own`, `equal` copies of the tested ones, or for all that is known the `tested` ones. */
   files: 'own' | 'equal' | 'tested';
   /** Whether the symptom points to one place in the program, as a crash does and a lost write does not. */
   hasPlace: boolean;
@@ -79,4 +79,4 @@ export type Request = Readonly<{ is: 'run'; build: BuildName; series: number }> 
 
 /** What a hunt says if the `files` are the tested ones. */
 export const sameFilesText =
-  'the baseline runs the very files of the tested build, so no bug counts as pre-existing; let it start those of the earlier build';
+  'the baseline was not seen to run a build of its own, so no bug counts as pre-existing; let its command name the files of the earlier build';

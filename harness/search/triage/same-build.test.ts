@@ -3,7 +3,7 @@ import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { testFolder } from '#foundation/testing';
-import { type Build, isEqualCopy, runsTestedFiles, type SharedLaunch } from './same-build.ts';
+import { type Build, isEqualCopy, runsOwnBuild, type SharedLaunch } from './same-build.ts';
 
 const contents: Readonly<Record<string, string>> = {
   'new/kv.yaml': 'nodes: 1',
@@ -15,6 +15,8 @@ const contents: Readonly<Record<string, string>> = {
   'new/kv-copy': 'second build',
   'old/kv.yaml': 'nodes: 1',
   'old/kv': 'first build',
+  'new/package.json': '{}',
+  'old/package.json': '{}',
   'old/kv.conf': 'sync',
   'copy/kv.yaml': 'nodes: 1',
   'copy/kv': 'second build',
@@ -49,6 +51,7 @@ test.each([
   ['new/old.yaml usr/python new/kv new/kv.conf', true],
   ['old/kv.yaml new/kv old/kv.conf', true],
   ['old/kv.yaml usr/python', true],
+  ['old/kv.yaml usr/python old/package.json', true],
   ['old/kv.yaml usr/python old/kv.conf', true],
   ['old/kv.yaml old/kv new/kv.conf', false],
   ['copy/kv.yaml usr/python copy/kv new/node_modules/log.js', false],
@@ -56,10 +59,10 @@ test.each([
 ])('the baseline %s runs the tested files: %s', (words, answer) => {
   const build = inNewFolder();
   const builds = {
-    now: build('new/kv.yaml usr/python new/kv new/kv.conf new/node_modules/log.js'),
+    now: build('new/kv.yaml usr/python new/kv new/kv.conf new/package.json new/node_modules/log.js'),
     baseline: build(words),
   };
-  expect(runsTestedFiles(builds, launch)).toBe(answer);
+  expect(!runsOwnBuild(builds, launch)).toBe(answer);
 });
 
 test.each([
@@ -71,13 +74,13 @@ test.each([
 ])('the baseline %s starts in another way, and takes a changed file from the tested build: %s', (words, answer) => {
   const build = inNewFolder();
   const builds = { now: build('new/kv.yaml new/kv new/recover.so'), baseline: build(words) };
-  expect(runsTestedFiles(builds, null)).toBe(answer);
+  expect(!runsOwnBuild(builds, null)).toBe(answer);
 });
 
 test('two names of one image are one build, if the runs have recorded its id', () => {
   const build = inNewFolder();
   const isSame = (now: unknown, baseline: unknown): boolean =>
-    runsTestedFiles(
+    !runsOwnBuild(
       {
         now: { ...build('new/kv.yaml'), inputs: null, images: now },
         baseline: { ...build('old/kv.yaml'), inputs: null, images: baseline },

@@ -1,9 +1,10 @@
-/** Tells from files, and not from behaviour, whether a baseline is the tested build itself, or an equal copy of it. */
-import { readFileSync, realpathSync } from 'node:fs';
+/** Tells from files, and not from behaviour, whether a baseline has run a build of its own, and whether that is an equal copy of the tested one. */
+import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { fileHash, fileTextOrNull, orElse, plainHash, readJson } from '#foundation';
-import { definitionPlace, programsOf, type RunFiles, readSimulationRecord } from '#harness/stored';
+import { definitionPlace, programsOf, type RunFiles, readObservations, readSimulationRecord } from '#harness/stored';
+import type { RunningCode } from '#interfaces';
 
 /** What a simulated run has read. `files`: their hashes, by real path. `images`: their ids. */
 export type Inputs = Readonly<{ files: ReadonlyMap<string, string>; images: unknown }>;
@@ -18,15 +19,23 @@ export type SharedLaunch = Readonly<Record<'now' | 'baseline', readonly string[]
   }>;
 
 /**
- * `source`: the value of `--system`. `inputs` null: the nodes were real, so only the definition says which files they ran. `images`: the
- * ids that a run has recorded; undefined: none.
+ * `source`: the value of `--system`. `inputs` null: the nodes were real, and `code` has what their processes ran (default: that was
+ * not seen). `images`: the ids that a run has recorded; undefined: none.
  */
-export type Build = Readonly<{ source: string; inputs: Inputs | null; images: unknown }>;
+export type Build = Readonly<{
+  source: string;
+  inputs: Inputs | null;
+  images: unknown;
+  code?: readonly RunningCode[] | undefined;
+}>;
 
 export type Builds = Readonly<Record<'now' | 'baseline', Build>>;
 
 /** Two checkouts may well share these. */
 const installedPackages = /\/(?:node_modules|site-packages|\.[^/]+)\//;
+
+/** These only say how to start a program, which may be the same for both builds. */
+const launcherName = /\.(?:ba)?sh$|\/(?:package(?:-lock)?\.json|Makefile)$/;
 
 /** `only`: the paths that count (default: all). Null: the run was not simulated. */
 export function inputsOf(run: RunFiles, only?: readonly string[]): Inputs | null {
@@ -36,27 +45,60 @@ export function inputsOf(run: RunFiles, only?: readonly string[]): Inputs | null
   return { files: new Map(read.map(([path, digest]) => [realPath(path), digest])), images: readJson(run.images) };
 }
 
+export function codeOf(run: RunFiles): Build['code'] {
+  return orElse(() => readObservations(run)?.code, undefined);
+}
+
+/** Whether the servers of both builds were seen with the same arguments, whatever commands have started them. */
+export function haveSameWords({ now, baseline }: Builds): boolean {
+  const [own, other] = [now, baseline].map(({ code = [] }) => new Set(code.map(({ words }) => words)));
+  return own !== undefined && own.size > 0 && !own.has(null) && isDeepStrictEqual(own, other);
+}
+
 /**
- * Whether the baseline runs the very files of the tested build: nothing differs in how its nodes start or in what they read, and they have
- * no code of their own, or take a file from the project of the tested definition. One changed file of the tested build is enough too.
+ * Whether the baseline is shown to run a build of its own: its nodes start in another way, or have read or run code that the tested ones have
+ * not. They must take no file from the project of the tested definition then, and never a changed one.
  */
-export function runsTestedFiles({ now, baseline }: Builds, launch: SharedLaunch | null): boolean {
-  if (borrowsChangedFile({ now, baseline })) return true;
-  if (launch === null || !hasNothingElse(baseline.inputs, now.inputs)) return false;
+export function runsOwnBuild({ now, baseline }: Builds, launch: SharedLaunch | null): boolean {
+  if (borrowsChangedFile({ now, baseline })) return false;
+  if (launch === null || !hasNothingElse(baseline.inputs, now.inputs)) return true;
   const hasSameImages = now.images !== undefined && isDeepStrictEqual(now.images, baseline.images);
-  if (!launch.hasSameImageNames && !hasSameImages) return false;
-  const pathsOf = ({ inputs }: Build, named: readonly string[]): readonly string[] =>
-    inputs === null ? named : [...inputs.files.keys(), ...(launch.runsImage ? named : [])];
-  const [tested, own] = [new Set(pathsOf(now, launch.now)), pathsOf(baseline, launch.baseline)];
-  const shared = own.filter((path) => tested.has(path));
+  if (!launch.hasSameImageNames && !hasSameImages) return true;
+  const isSeen = now.code !== undefined && baseline.code !== undefined;
+  const pathsOf = (build: Build, named: readonly string[]): readonly string[] => {
+    if (build.inputs !== null) return [...build.inputs.files.keys(), ...(launch.runsImage ? named : [])];
+    return isSeen ? runPaths(build, named) : named;
+  };
+  const tested = new Set([...pathsOf(now, launch.now), ...(now.code ?? []).flatMap(({ loaded }) => loaded)]);
+  const own = pathsOf(baseline, launch.baseline);
+  const shared = [
+    ...own.filter((path) => tested.has(path)),
+    ...(isSeen ? launch.baseline.filter((path) => launch.now.includes(path)) : []),
+  ];
   const [project, folder] = [definitionPlace(now.source)?.project, folderOf(baseline)];
   const ofProject = shared.filter((path) => project !== undefined && isOwnFile(path, project));
   // The tested project may lie in the folder of the baseline.
   const isOfBaseline = (path: string): boolean =>
     isInside(path, folder) && (folder === folderOf(now) || !isInside(folderOf(now), folder));
-  if (!ofProject.every(isOfBaseline)) return true;
+  if (!ofProject.every(isOfBaseline)) return false;
   // An equal copy of the configuration does not make the same program another build.
-  return own.every((path) => tested.has(path) || !launch.holdsCode(path));
+  return own.some((path) => !tested.has(path) && launch.holdsCode(path) && !isLauncher(path));
+}
+
+/** The libraries and helpers of the machine come and go, so only those of the project count. `named` stands in for hidden arguments. */
+function runPaths(build: Build, named: readonly string[]): readonly string[] {
+  const project = definitionPlace(build.source)?.project ?? folderOf(build);
+  return (build.code ?? []).flatMap(({ started, loaded, words }) => [
+    ...started,
+    ...loaded.filter((path) => isInside(path, project)),
+    ...(words === null ? named : []),
+  ]);
+}
+
+function isLauncher(path: string): boolean {
+  const isScript = (): boolean =>
+    statSync(path).size < 1e6 && /^#!.*\b(?:ba|da)?sh\b/.test(readFileSync(path, 'latin1'));
+  return launcherName.test(path) || orElse(isScript, false);
 }
 
 /** Whether the baseline reads a file of the tested project in place of its own, different copy, as after `pip install -e`. */

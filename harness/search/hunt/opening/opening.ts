@@ -61,7 +61,7 @@ export async function opening(parts: OpeningParts): Promise<NonNullable<HuntedSy
   const failure = wasExcused ? (await calmPair(plan, null, { ...builds, baseline: async () => null })).failure : own;
   if (!(await goesOnAfter(failure)) || first?.judged === null) return untested('this build fails without any fault');
   if (first === null || isLate()) return tooLate;
-  if (isSameBuild) return untested('the baseline runs files of this build');
+  if (isSameBuild) return untested('the baseline was not seen to run a build of its own');
 
   const { failure: lost, ...result } = await onBaselineData(parts, builds).catch((error: unknown) => {
     if (!(error instanceof UsageError)) throw error;
