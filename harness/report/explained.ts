@@ -27,6 +27,8 @@ export type Explained = Readonly<{
   kind: string;
   /** Whether it also fails with all faults muted. */
   needsNoFault: boolean;
+  /** Whether it is so rare that the runs without faults may have passed by chance (default: false). */
+  mayNeedNoFault?: boolean;
   /** Whether it passes with kills in place of its power failures (default: false). */
   needsDataLoss?: boolean;
   /** The `triggerSorts` of the steps that are enough, or else of the last step that it needs. Absent: they are not known. */
@@ -154,8 +156,12 @@ function storyParts({ scene }: Explained): readonly ExplainedPart[] {
   ];
 }
 
-function gapParts({ gap }: Explained): readonly ExplainedPart[] {
-  return gap === null ? [] : [{ label: 'Not known', lines: [gap] }];
+function gapParts({ gap, mayNeedNoFault = false }: Explained): readonly ExplainedPart[] {
+  const ofChance = mayNeedNoFault
+    ? 'It may need no fault: it is so rare that the runs without one may have passed by chance.'
+    : null;
+  const line = gap ?? ofChance;
+  return line === null ? [] : [{ label: 'Not known', lines: [line] }];
 }
 
 /** What the steps that are enough were compared with, if the other lines leave a doubt. */

@@ -32,14 +32,17 @@ test.each(['kill', 'power'] as const)(
   'a failure that comes by chance is seldom blamed on a fault: %s',
   async (kind) => {
     const stored = densePlan(...Array.from({ length: 60 }, () => [on(kind, 'n1')]));
-    let blamed = 0;
+    let [blamed, asCertain] = [0, 0];
     for (let number = 1; number <= 200; number += 1) {
       const run = await chanceRun({ ...stored, seed: number * 10_000 });
       if (run.outcome !== 'fails') continue;
       const [found, answers] = [{ ...run, cost: 1e6 } satisfies Failed, unanswered()];
       await askQuestions({ found }, answers, { left: () => 100, repeats: async () => true, run: chanceRun });
-      if (!conclusion(answers, { found, isCutShort: false }).needsNoFault) blamed += 1;
+      const { needsNoFault, mayNeedNoFault = false } = conclusion(answers, { found, isCutShort: false });
+      if (!needsNoFault) blamed += 1;
+      if (!needsNoFault && !mayNeedNoFault) asCertain += 1;
     }
+    expect(asCertain).toBeLessThanOrEqual(3);
     expect(blamed).toBeLessThanOrEqual(20);
   },
 );

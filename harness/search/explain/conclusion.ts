@@ -23,6 +23,7 @@ export type Conclusion = Pick<
   Explained,
   | 'kind'
   | 'needsNoFault'
+  | 'mayNeedNoFault'
   | 'needs'
   | 'fails'
   | 'needsDataLoss'
@@ -95,6 +96,7 @@ export function conclusion(given: Answers, { found, isCutShort }: Circumstances)
   return {
     kind: found.violation.kind,
     needsNoFault: last?.kept.length === 0,
+    ...(gap === null && fresh?.mayNeedNoFault === true && { mayNeedNoFault: true }),
     ...(needs !== null && { needs }),
     ...(fails !== null && { fails }),
     ...(needsDataLoss === true && { needsDataLoss }),

@@ -8,6 +8,8 @@ export type Measured = Readonly<{ failures: number; rounds: number }>;
 
 /** Luck may explain the result with at most this chance. */
 const chanceMax = 0.1;
+/** An explanation of a rare failure says that it may need no fault, unless the chance is this small. */
+export const chanceOfProof = 0.01;
 /** Steps stay because the runs without them have passed, so those runs are selected, and count only with this weight. */
 const weightOfPart = 0.5;
 
@@ -43,8 +45,8 @@ export class Controls {
    * The number of further repetitions that have to pass; 0: none. If the faults do not matter, each failure falls into the measured runs
    * with their share of all repetitions that were made.
    */
-  missingRounds(enough: readonly number[], { failures, rounds }: Measured): number {
+  missingRounds(enough: readonly number[], { failures, rounds }: Measured, chance: number = chanceMax): number {
     if (failures === 0) return Number.POSITIVE_INFINITY;
-    return Math.max(0, Math.ceil(rounds * (chanceMax ** (-1 / failures) - 1) - this.rounds(enough)));
+    return Math.max(0, Math.ceil(rounds * (chance ** (-1 / failures) - 1) - this.rounds(enough)));
   }
 }

@@ -3,7 +3,7 @@ import type { Ease } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
 import { endingWith, withMuted, withoutRaces } from '../lab/edit-plan.ts';
 import { compareEase } from './compare-ease.ts';
-import { Controls } from './controls.ts';
+import { Controls, chanceOfProof } from './controls.ts';
 import { type Experiment, type Experimenter, type Failed, odds, type Passed } from './experimenter.ts';
 import { freshPlan, liveSteps, type Round, withFreshWaits, withUsualLoad } from './fresh-plans.ts';
 import { courseOf, isOwnTwin, likelySteps } from './last-step.ts';
@@ -111,6 +111,12 @@ export class EnoughSteps {
     return { failed: measured.filter(hasFailed).length, tries, steps: stepNames(best.round, best.run.plan) };
   }
 
+  /** Whether the failure is rare, and too few runs without faults have passed to show that it needs any. */
+  get mayNeedNoFault(): boolean {
+    const { failed = 0, tries = 0 } = this.ease ?? {};
+    return 2 * failed < Math.max(1, tries) && this.#missingRounds(chanceOfProof) > 0;
+  }
+
   /** Whether each step of `best` was shown to be needed. */
   get isMinimal(): boolean {
     return this.best !== null && this.#controls.needsEach(this.best.round.live);
@@ -157,9 +163,9 @@ export class EnoughSteps {
     return isClear || measured.every(hasFailedEarly) ? measuring.quick : measuring.least;
   }
 
-  #missingRounds(): number {
+  #missingRounds(chance?: number): number {
     const { failed: failures = 0, tries: rounds = 0 } = this.ease ?? {};
-    return this.#controls.missingRounds(this.best?.round.live ?? [], { failures, rounds });
+    return this.#controls.missingRounds(this.best?.round.live ?? [], { failures, rounds }, chance);
   }
 
   #mayBeEasier(): boolean {

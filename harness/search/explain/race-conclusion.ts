@@ -17,7 +17,7 @@ export function withRace(ofFaults: Conclusion, race: NeededHolds | null, circums
   const last = twins?.failing.holds?.last ?? null;
   if (!isShown && !isAlone)
     return { ...ofFaults, gaps: last === null ? gaps : [...gaps, { kind: 'last-hold', hold: last }] };
-  const { needs = [], fails: _withoutHolds, ...rest } = ofFaults;
+  const { needs = [], fails: _withoutHolds, mayNeedNoFault: _ofFaults, ...rest } = ofFaults;
   const during = isAlone ? null : ofFaults;
   return {
     ...rest,
