@@ -75,8 +75,11 @@ async function checkBasics(
     const rest: readonly Requirement[] =
       error instanceof NoRoute
         ? [
-            { what, state: 'ok', detail: `${error.fact}, so commands with --system move into a container` },
-            { what: clusterName, state: 'untried', detail: 'it can start only from that container' },
+            {
+              what: clusterName,
+              state: 'untried',
+              detail: `${error.fact}, so commands with --system move into a container`,
+            },
           ]
         : [{ what, state: 'absent', detail: complaintIn(error) }];
     return { basics: [...basics, ...rest], trial: null };

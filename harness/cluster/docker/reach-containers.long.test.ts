@@ -31,7 +31,7 @@ describe('without a route to containers (needs root)', { tags: ['docker', 'root'
     closeRoute();
     const { stdout } = await callBallotproof('doctor');
     expect(stdout.replaceAll(/\n +/g, ' ')).toMatch(
-      /container addresses +ok +this machine cannot reach a container.*move into a container/,
+      /test cluster +untried +this machine cannot reach a container.*move into a container/,
     );
   });
 
