@@ -3,7 +3,7 @@ import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { packageVersion, sourceCommit } from '#foundation';
 import { testFolder } from '#foundation/testing';
-import { missingSupervision } from '#harness/cluster';
+import { missingSupervision, type Requirement } from '#harness/cluster';
 import { StandInEngine } from '../harness/cluster/docker/testing/stand-in-engine.ts';
 import { doctorCommand, doctorText } from './doctor.ts';
 import { callBallotproof } from './testing/call-ballotproof.ts';
@@ -32,13 +32,10 @@ test('prints the packet filter that works in containers, and finds etcd on archi
   vi.stubEnv('PATH', `${directory}${delimiter}${process.env['PATH'] ?? ''}`);
   const printed: string[] = [];
   vi.spyOn(process.stdout, 'write').mockImplementation((text) => printed.push(String(text)) > 0);
-  expect(await doctorCommand()).toBe(0);
-  expectOneScreen(printed.join(''));
-  const lines = printed
-    .join('')
-    .replaceAll(/\n +/g, ' ')
-    .split('\n')
-    .map((line) => line.trim().replaceAll(/ {2,}/g, ' '));
+  expect(await doctorCommand({}, { json: true })).toBe(0);
+  const { release, requirements } = JSON.parse(printed.join(''));
+  expectOneScreen(doctorText(release, requirements));
+  const lines = (requirements as readonly Requirement[]).map(({ what, state, detail }) => `${what} ${state} ${detail}`);
   expect(lines).toContain('packet filter ok legacy iptables, because nftables does not work here');
   const supervisor = missingSupervision() === null ? 'supervisor ok ran a test process' : 'supervisor absent';
   expect(lines).toContainEqual(expect.stringContaining(supervisor));

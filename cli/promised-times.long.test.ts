@@ -41,7 +41,7 @@ describe('in the simulator', { tags: ['simulator', 'python3'] }, () => {
       30,
       { promisesRecovery: true },
       2,
-      `^UNKNOWN: ${outage} .*It then recovered.*state "failoverSeconds" and "recoverySeconds"`,
+      `^UNKNOWN: ${outage} .*It then recovered.*state that time in the key that the message names`,
     ],
     [
       999,
