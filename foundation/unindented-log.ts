@@ -3,7 +3,10 @@ import { firstErrorLine } from './first-error-line.ts';
 /** An entry of a log begins with its time or its level. */
 const entry =
   /^\[?(?:\d{4}[-/]\d\d[-/]\d\d|\d\d:\d\d:\d\d|(?:ts|time|level)=|(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERR(?:OR)?|FATAL)\b)|^\[(?:trace|debug|info|warn(?:ing)?|err(?:or)?|fatal)\]/;
-const frame = /^(?:at |from \S+:\d|File "|#\d+ |\d+: |\.\.\. |what\(\):|\S+:\d+(?: \+0x.*)?$|\(\w+ [\d.]+\) )/;
+const frame = /^(?:at |@ +0x|from \S+:\d|File "|#\d+ |\d+: |\.\.\. |what\(\):|\S+:\d+(?: \+0x.*)?$|\(\w+ [\d.]+\) )/;
+/** A line that complains, or that opens a structure, has its details below it. */
+const opensDetails =
+  /\b(?:cannot|can't|could ?n[o']t|unable|fail(?:ed|ure)|invalid|corrupt\w*|damaged|refus\w+)\b|[{[(]$/i;
 /** Runtimes draw it below the source code that they quote. */
 const pointer = /^\s*[\^~]+$/;
 
@@ -21,7 +24,7 @@ export function unindentedLog(lines: readonly string[]): readonly string[] {
     if (!indent.startsWith(margin)) margin = '';
     const isOfTrace = frame.test(text) || pointer.test(text) || pointer.test(lines[at + 1] ?? '');
     const isDetail = indent !== '' && !entry.test(text) && (isOfTrace || (isBelowError && indent !== margin));
-    isBelowError = isDetail || firstErrorLine([text]) === 0;
+    isBelowError = isDetail || firstErrorLine([text]) === 0 || opensDetails.test(text);
     if (isDetail) return indent === margin ? line : line.slice(margin.length);
     margin = indent;
     return text;
