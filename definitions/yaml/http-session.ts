@@ -104,6 +104,8 @@ export class HttpSession implements WitnessedSession {
   readonly #sender: HttpSender;
   readonly #versions = new ReadVersions();
   #isTurnOfWrite = false;
+  /** Whether the server has refused a write because the key had another value or version. */
+  hasMetConflict = false;
   /** What the last answer to a write has meant besides its status, for the receipt. */
   #meaning: 'false' | 'missing' | 'accepted' | 'conflict' | null = null;
   #isOwnRead = false;
@@ -309,6 +311,7 @@ export class HttpSession implements WitnessedSession {
     if (!isFalse && (!conflicts.includes(answer.status) || isOfFollower(answer, notLeader)))
       return this.#confirm(answer, line);
     this.#meaning = 'conflict';
+    this.hasMetConflict = true;
     throw withKind(new DefiniteFailure(`another version (${answer.status})`), 'answer');
   }
 
@@ -335,6 +338,7 @@ export class HttpSession implements WitnessedSession {
     this.#isTurnOfWrite = true;
     const answer = await this.#send(cas, values, 'write');
     if (refusals.includes(answer.status) && !isOfFollower(answer, notLeader)) {
+      this.hasMetConflict = true;
       throw new DefiniteFailure(`another value (${answer.status})`);
     }
     if (missing !== null && missing.text !== null && isMissing(answer, missing)) throw new DefiniteFailure('no value');
@@ -342,6 +346,7 @@ export class HttpSession implements WitnessedSession {
     const success = this.#successIn(this.#accepted(answer, cas));
     const mayBeError = success !== null && !this.#isYes(answer, write);
     this.#meaning = cas.expected === null && valueOf(answer, cas) === false && !mayBeError ? 'false' : null;
+    this.hasMetConflict ||= this.#meaning === 'false';
     if (this.#meaning === 'false') throw new DefiniteFailure('another value');
     this.#confirm(answer, cas.part === null ? { ...cas, part: write.part, expected: write.expected } : cas);
   }

@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { waitUntil } from '#foundation';
 import { within } from '../clients/session-endpoint.ts';
-import { DefiniteFailure } from '../definition.ts';
 import type { HttpSession } from './http-session.ts';
 
 const timeoutMs = 3_000;
@@ -24,9 +23,9 @@ export async function tryCreate(
     isCreated = await waitUntil(async () => (await perform('read')) === 1, { timeoutMs: 1_000, everyMs: 100 });
     if (isCreated) await perform('cas', [null, 2]);
     return false;
-  } catch (error) {
-    // Only an answer to the write itself is a refusal.
-    return isCreated && error instanceof DefiniteFailure && session.exchange.answers.length > 0;
+  } catch {
+    // A busy server refuses for another reason.
+    return isCreated && session.hasMetConflict;
   } finally {
     session.close();
   }
