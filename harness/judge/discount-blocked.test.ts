@@ -72,7 +72,7 @@ test('a run in which nothing works names the closed network, and a good one stay
 test.each([
   ['at its restart, without a word', 50, '', 'invalid'],
   ['as late as its first life was ended', 2000, '', 'closedNetwork'],
-  ['with an error about that host', 50, 'Error: cannot restore from pay.example.com', 'closedNetwork'],
+  ['with last words about that host', 50, 'cannot resolve pay.example.com', 'closedNetwork'],
 ])('a node that has survived a lookup for two seconds, and then exits %s', (_, lifeMs, logTail, expected) => {
   const exit = { node: 'api', exit: { code: 1 }, status: 'ended', logTail, lifeMs, atNs: 9e9 };
   const attempts = [{ service: 'api', target: 'pay.example.com', firstAtMs: -100 }];

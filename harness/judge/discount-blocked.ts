@@ -25,8 +25,8 @@ export function discountBlocked(judged: Judged, attempts: readonly BlockedAttemp
     const tried = attempts.filter(({ service }) => service === one.node);
     const unsurvived = tried.filter((attempt) => !hasSurvived(attempt, one, ops));
     const hasNoError = firstErrorLine([message]) < 0;
-    if (hasNoError && tried.length > 0 && unsurvived.length === 0) return false;
     if (namesTarget(message)) return true;
+    if (hasNoError && tried.length > 0 && unsurvived.length === 0) return false;
     // A closed network refuses no connection, and lets the nodes reach each other.
     const isPeer = (word: string): boolean => word !== one.node && nodes.includes(word);
     if (/connection refused|ECONNREFUSED/i.test(message) || wordsIn(message).some(isPeer)) return false;
