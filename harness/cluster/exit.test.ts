@@ -47,6 +47,7 @@ test.each<[Exit, string, boolean]>([
   [{ code: 1 }, 'STORE PANIC\n!!!\n\nthe log and the snapshot differ', true],
   [{ code: 1 }, '=== ASSERTION FAILED ===', true],
   [{ code: 1 }, 'panic-on-error=false\nthis member has been removed', false],
+  [{ code: 1 }, 'settings: "panic": false\nthe panic handler is ready\nthis member has been removed', false],
   [{ code: 1 }, 'this member has been removed', false],
   [{ code: 0 }, '', false],
   [{ signal: 'SIGKILL' }, 'AssertionError', false],

@@ -28,7 +28,7 @@ export function isExcusedEnd(faults: readonly string[], exit: Exit): boolean {
 
 /** The last lines that a failed assertion or a panic leaves in C, Python, Java, JavaScript, Rust and Go, or in a program's own words. */
 const panicLines =
-  /\bassert(?:ion)?\b.* failed|\bAssertionError\b|(?<![\w.=/-])panic(?:ked)?(?![\w=/-]|\.\w)|RUST_BACKTRACE|^\s*\S+\.go:\d+ \+0x/im;
+  /\b(?:[Aa]ssert(?:ion)?|ASSERT(?:ION)?)\b.* (?:failed|FAILED)|\bAssertionError\b|panicked at |\bPANIC\b(?!["'=-])|(?:^|[\] ])panic: (?!false|true|on\b|off\b)|"level": ?"panic"|RUST_BACKTRACE|^\s*\S+\.go:\d+ \+0x/m;
 
 /**
  * Whether an exit is a crash that `faults` do not excuse, because they only change the members. A member that leaves or joins may give up
