@@ -34,6 +34,6 @@ test('the file of a hunt passes a fix of a compaction, but not a higher threshol
     /^UNKNOWN: .*every failing run reached "function=compact", and no run does now/,
   );
   expect(await retest(`#define FIXED\n#define compact rewrite\n${source}`)).toMatch(/^VALID: /);
-  const without = broken.replace('APART void compact', 'static inline void compact').replace(/if \(\+\+writes.*/, '');
-  expect(await retest(without)).toMatch(/^VALID: .*\nNot tested: function=compact \(this build has removed/);
+  const renamed = `#define compact rewrite\n${broken.replace('COMPACT_EVERY = 12', 'COMPACT_EVERY = 12000')}`;
+  expect(await retest(renamed)).toMatch(/^UNKNOWN: /);
 });

@@ -64,7 +64,11 @@ test.each([
   ['only the function of a start', [append, evict, seen(compact.place, 0, true)], [['function=compact', true]]],
   ['a later eviction', [append, idle('evict'), compact], [['function=evict', true]]],
   ['a copy that is renamed', [append, evict, seen(call('rename', 'data/log'))], []],
-  ['its compaction removed', [append, evict, seen(truncate.place, 0, true)], [['function=compact', false]]],
+  [
+    'its compaction removed, or renamed and later',
+    [append, evict, seen(truncate.place, 0, true)],
+    [['function=compact', true]],
+  ],
   [
     'a later compaction and no names',
     [write],

@@ -51,14 +51,11 @@ export function reachProofs(
   const inlines = code.some(
     (piece) => piece.some((one) => isIdle(one, all)) && piece.some((one) => isReached(one, all)),
   );
-  // A change that only makes code rarer leaves its function in the build.
-  const hasNames = !inlines && code.flat().some((one) => readPlace(one).place.kind === 'entry' && isReached(one, all));
   const ofCode = code.map((piece): WantedProof => {
     const subject = pieceSubject(piece);
     const kinds = piece.map((text) => readPlace(text).place.kind);
-    const isRemoved = hasNames && piece.some((text, at) => kinds[at] === 'entry' && !isListed(text, all));
-    if (kinds.includes('call') ? isRemoved : inlines || !piece.some((text) => isListed(text, all))) {
-      const why = kinds.includes('entry') ? 'this build has removed, renamed or inlined it' : 'no run has logged it';
+    if (!kinds.includes('call') && (inlines || !piece.some((text) => isListed(text, all)))) {
+      const why = kinds.includes('entry') ? 'this build has inlined, renamed or stripped it' : 'no run has logged it';
       return { subject, isRequired: false, why };
     }
     const count = passed.filter(({ places }) => piece.some((text) => isReached(text, places))).length;
