@@ -127,7 +127,9 @@ function lacksVerdict({ spoiled, others }: CommitTally): boolean {
 /** Another test has another rate, so only the commits that have failed stay known. */
 export function withTest(search: CommitSearch, test: string): CommitSearch {
   if (test === search.test) return search;
-  const failing = Object.entries(search.tallies).filter(([, tally]) => hasFailed(tally));
+  // The part after the dash stands for the definition. With other clients or checks, a commit that has failed may pass.
+  const hasSameChecks = test.split('-')[1] === search.test.split('-')[1];
+  const failing = Object.entries(search.tallies).filter(([, tally]) => hasSameChecks && hasFailed(tally));
   const tallies = Object.fromEntries(
     failing.map(([commit]) => [commit, { ...noRuns, hasFailedBefore: true as const }]),
   );

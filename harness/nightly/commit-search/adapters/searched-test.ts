@@ -78,7 +78,9 @@ export async function searchedTest(path: string, originOf: OriginOf): Promise<Se
     buildsImage,
     secrets: origin.secrets,
     recorded: failed,
-    hash: hash('sha256', JSON.stringify([keys, origin.build, origin.text])).slice(0, 12),
+    hash: [JSON.stringify([keys, origin.build]), origin.text]
+      .map((part) => hash('sha256', part).slice(0, 12))
+      .join('-'),
     textFor: (tree) => {
       const beside = (text = ''): string =>
         orElse(() => statSync(resolve(dirname(path), text)).isFile(), false) ? resolve(dirname(path), text) : text;
