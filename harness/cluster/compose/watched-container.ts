@@ -64,8 +64,10 @@ export function sideContainer(name: string, container: NodeNetwork['container'],
   const watch = async (...[onExit, abortSignal]: Parameters<SideService['watchExits']>): Promise<void> => {
     for (let isRestarted = true; isRestarted; ) {
       const { StatusCode } = (await container.wait({ condition: 'next-exit', abortSignal })) as { StatusCode: number };
-      const { Running, Restarting } = (await container.inspect()).State;
-      isRestarted = Running || Restarting;
+      const { State, HostConfig } = await container.inspect();
+      isRestarted = State.Running || State.Restarting;
+      // The kernel kills it together with the container whose processes it shares.
+      if (StatusCode === 137 && HostConfig.PidMode?.startsWith('container:') === true) continue;
       onExit(exitOf(StatusCode), isRestarted);
     }
   };
