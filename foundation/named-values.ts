@@ -15,7 +15,7 @@ const inWords = [
   /(?<![\w-])--?(?<name>[a-z][\w.-]{0,200}) +["']?(?<plain>[^\s"'`;&|-][^\s"'`;&|]*)/gi,
   /(?<![\w.])(?<name>[a-z][\w.-]{0,200})=["']?(?<plain>[^\s"'`;&,)]+)/gi,
   /(?<![\w.-])(?<name>[a-z][\w.-]{0,200})["']?: *["'](?<plain>[^\s"']+)["']/gi,
-  /^[ \t]*(?<name>[a-z][\w.-]{0,200})[ \t]+(?<plain>[^\s=:]+)$/gim,
+  /^[ \t]*(?<name>[a-z][\w.-]{0,200})[ \t]+(?<plain>[^\s=:]+)(?:[ \t]+[#;].*)?[ \t\r]*$/gim,
   /\b(?<name>X-[\w-]+): *(?<plain>[^\s"',}]+)/gi,
 ];
 
@@ -36,6 +36,8 @@ const inSettings = patterns(
   // A directive or a flag with quotes, and SQL.
   String.raw`(?:${lineStart}|(?<= )(?=--))${name}[ \t]+${quoted}`,
   String.raw`\b(?<name>password|identified(?: with \w+)? by) +${quoted}`,
+  // The logins of .netrc.
+  String.raw`\blogin[ \t]+\S+\s+(?<name>password)[ \t]+(?<plain>[^\s"]+)`,
   // XML, and pairs of a name and a value in XML and YAML.
   String.raw`<(?:\w+:)?${name}(?: [^<>]{0,200})?>\s*(?:<!\[CDATA\[)?(?<plain>[^\s<][^<\n]{0,4096}?)(?:\]\]>)?\s*</`,
   String.raw`<name>${name}</name>\s*<value>(?<plain>[^<\n]+)<`,
@@ -62,7 +64,9 @@ export function settingValues(text: string): readonly Variable[] {
 }
 
 function isLiteral([, value]: Variable): boolean {
-  return !/^\$\w+$|\$[{(]|\{[\w:|. -]*\}|^[\w.]+\(.*\)$|^`|^%\w+%?$|^<.*>$/.test(value);
+  return !/^\$\w+$|\$[{(]|\{(?:[a-z_][a-z_.-]*(?:[A-Z][a-z]+)*\d*(?:[:|][\w:|. -]*)?| [\w:|. -]*|[A-Z_]*|\d)\}|^[\w.]+\(.*\)$|^`|^%\w+%?$|^<.*>$/.test(
+    value,
+  );
 }
 
 function matchesOf(all: readonly RegExp[], text: string): readonly Variable[] {

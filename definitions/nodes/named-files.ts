@@ -1,6 +1,6 @@
 /** Finds the files that a definition names, because nodes print their configuration. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, extname, join, resolve } from 'node:path';
+import { basename, dirname, extname, join, resolve } from 'node:path';
 import { orElse, type SecretSources, secretFileBytesMax, type Variable } from '#foundation';
 
 export type FileSources = Required<Pick<SecretSources, 'variables' | 'configurations' | 'programs'>>;
@@ -13,6 +13,7 @@ const configuration = /\.(?:conf|cnf|cfg|ini|toml|properties|xml|acl|env|ya?ml|j
 /** Folders of the machine, and documents. */
 const foreign = /^\/(?:usr|s?bin|lib\w*|proc|sys|dev)\/|^\/etc\/passwd$|\.(?:md|html)$|[/.-]lock(?:\.\w+)?$/;
 const saysPassword = /(?:pass(?:wo?r?d)?|pwd?|secret|token|api.?key)(?:.?(?:file|path))?$/i;
+const saysSettings = /conf|cfg|setting|secret|\betc\b/i;
 /** A script may name a configuration, which includes another one. */
 const depthMax = 3;
 
@@ -24,7 +25,7 @@ export function namedFiles(
 ): FileSources {
   const [variables, configurations, programs]: [Variable[], string[], string[]] = [[], [], []];
   const seen = new Set(known.map((path) => resolve(path)));
-  const search = (text: string, depth: number): void => {
+  const search = (text: string, depth: number, folders: readonly string[]): void => {
     const words = text.match(/(?:[\p{L}\d_./@+~-]|\{[\w-]+\})+/gu) ?? [];
     const withSpaces = Array.from(text.matchAll(/["']([^"'\n]{1,200}\.\w+)["']/g), ([, path = '']) => path);
     for (const [at, word] of [...words, ...withSpaces].entries()) {
@@ -32,21 +33,25 @@ export function namedFiles(
       if (depth > 1 && !/[./]\p{L}/u.test(word)) continue;
       // A path may begin with a variable for the folder.
       for (const path of filled(word, placeholders).flatMap((one) => [one, one.replace(/^(?:\{\w+\}|[A-Z_]*)\//, '')]))
-        read(resolve(folder, path), words[at - 1] ?? '', depth);
+        for (const from of folders) read(resolve(from, path), words[at - 1] ?? '', depth);
     }
   };
   const read = (path: string, wordBefore: string, depth: number): void => {
     const content = seen.has(path) || foreign.test(path) ? '' : textOf(path);
+    // The project itself has the definition and its tests, which are no settings of a node.
+    const isOwnFolder = depth === 1 && !seen.has(path) && path.startsWith(join(resolve(folder), '/'));
     seen.add(path);
+    if (isOwnFolder && saysSettings.test(`${wordBefore} ${basename(path)}`))
+      configurations.push(...configurationsIn(path));
     if (content === '') return;
     if (program.test(path) || /^#!(?!.*sh\b)/.test(content)) return void programs.push(content);
     configurations.push(content);
     const name = [basename(path, extname(path)), wordBefore].find((one) => saysPassword.test(one));
     if (name !== undefined && /^\S+\s*$/.test(content))
       variables.push([name.replace(/^[.-]+|.?(?:file|path)$/gi, ''), content.trim()]);
-    if (depth < depthMax) search(content, depth + 1);
+    if (depth < depthMax) search(content, depth + 1, [...new Set([folder, dirname(path)])]);
   };
-  for (const text of texts) search(text, 1);
+  for (const text of texts) search(text, 1, [folder]);
   return { variables, configurations, programs };
 }
 

@@ -91,3 +91,9 @@ test.each([String.raw`run --set password=open\$sesame`, '{ command: "run --set p
     expect(() => read(`tests:\n  - ${entry}\n`)).toThrow(/nightly.yaml:2: a secret of this test cannot be kept out/);
   },
 );
+
+test('the copy of a suite lacks the secret of a test that is commented out', () => {
+  forgetStandIns();
+  read('tests:\n  - run register\n  # - run register --set password=open-sesame\n');
+  expect(storedSuite(join(directory, 'nightly.yaml'))).not.toContain('sesame');
+});

@@ -9,9 +9,12 @@ import {
   withStandIns,
 } from '#foundation';
 
-/** The text of a suite with stand-ins for the secrets that its `commands` give to `--set`. */
+/** The text of a suite with stand-ins for the secrets that its `commands` and its comments give to `--set`. */
 export function suiteWithStandIns(text: string, commands: readonly string[]): string {
-  const copy = withStandIns(text, secretsOf(commands), { of: 'SET', taken: process.env });
+  const copy = withStandIns(text, secretsOf([...commands, ...(text.match(/(?<=#.*)--set[ =].*/g) ?? [])]), {
+    of: 'SET',
+    taken: process.env,
+  });
   Object.assign(process.env, copy.variables);
   return copy.text;
 }
