@@ -4,9 +4,9 @@ import { firstErrorLine } from './first-error-line.ts';
 const entry =
   /^\[?(?:\d{4}[-/]\d\d[-/]\d\d|\d\d:\d\d:\d\d|(?:ts|time|level)=|(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERR(?:OR)?|FATAL)\b)|^\[(?:trace|debug|info|warn(?:ing)?|err(?:or)?|fatal)\]/;
 const frame = /^(?:at |@ +0x|from \S+:\d|File "|#\d+ |\d+: |\.\.\. |what\(\):|\S+:\d+(?: \+0x.*)?$|\(\w+ [\d.]+\) )/;
-/** A line that complains, or that opens a structure, has its details below it. */
+/** A line that opens a structure, or that complains in four words or more, has its details below it. A shorter one leaves the cause to them. */
 const opensDetails =
-  /\b(?:cannot|can't|could ?n[o']t|unable|fail(?:ed|ure)|invalid|corrupt\w*|damaged|refus\w+)\b|[{[(]$/i;
+  /^(?=(?:\S+\s+){3}\S).*\b(?:cannot|can't|could ?n[o']t|unable|fail(?:ed|ure)|invalid|corrupt\w*|damaged|refus\w+)\b|[{[(]$/i;
 /** Runtimes draw it below the source code that they quote. */
 const pointer = /^\s*[\^~]+$/;
 
