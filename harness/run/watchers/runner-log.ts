@@ -1,4 +1,4 @@
-import { errorLine, hiddenSecrets, OperatingError, SystemClock } from '#foundation';
+import { causesOf, errorLine, hiddenSecrets, OperatingError, SystemClock } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import { type RunFiles, type RunnerRecord, storeJson } from '#harness/stored';
 import type { Clock, FailedStart, RunnerTrouble, RunnerWatch } from '#interfaces';
@@ -10,8 +10,12 @@ type Place = Pick<RunExecution, 'plan' | 'environment' | 'system'>;
 /** An error and its clean-up may end this long after the pause that has used up a time limit. */
 const errorDelayMs = 30_000;
 const gapMsMax = 1000;
-/** The engine picks the ports of holders itself, so only another process can have taken one. */
-const isTakenPort = /container engine has refused.*(port is already allocated|bind: address already in use)/;
+
+/** The engine picks the ports of holders itself, so only another process can have taken one. It tells this only in words. */
+export function isTakenPort(error: unknown): boolean {
+  const ofEngine = causesOf(error).find((one) => one instanceof Error && 'code' in one && one.code === 'ENGINE_FAILED');
+  return /port is already allocated|bind: address already in use/.test(errorLine(ofEngine));
+}
 
 /** Collects the trouble of the machine during one run, from its start to its clean-up, and stores it when it is disposed. */
 export class RunnerLog implements RunnerWatch, Disposable {
@@ -67,7 +71,7 @@ export class RunnerLog implements RunnerWatch, Disposable {
     const { hasContainers, isVirtual } = traitsOf(plan.environment);
     const isAway = hasContainers && !isVirtual && (await environment.capabilities()).spoiledBy !== undefined;
     if (isAway || (error instanceof OperatingError && error.spoiledBy !== undefined)) this.note({ kind: 'engine' });
-    if (!(error instanceof OperatingError) && isTakenPort.test(errorLine(error))) this.note({ kind: 'port' });
+    if (!(error instanceof OperatingError) && isTakenPort(error)) this.note({ kind: 'port' });
     const hasNodeEnded = this.#failedStarts.some((failure) => this.#isOwnExit(failure));
     const isRecent = ({ atMs, forMs = Infinity }: RunnerTrouble): boolean => atMs + forMs + errorDelayMs >= this.#nowMs;
     const isExplained = !hasNodeEnded && this.#troubles.some(isRecent);
