@@ -11,6 +11,9 @@ type Judged = Readonly<{ facts: RunFacts; found: readonly RuleResult[] }>;
 type Run = Readonly<{ ops: readonly Op[]; nodes: readonly string[] }>;
 type NodeExit = RunFacts['unexpectedExits'][number];
 
+/** A node that gives up on a host does so after about the same time in each life. This leaves room for a slower machine. */
+const lifeMargin = 1.5;
+
 /**
  * Makes each finding `unknown` that the closed network could explain, and names what was blocked. Many programs only look for updates or
  * send statistics, so wrong data stays a violation, and so does a crash with another cause. Pure.
@@ -72,7 +75,7 @@ export function discountBlocked(judged: Judged, attempts: readonly BlockedAttemp
 function hasSurvived({ firstAtMs }: BlockedAttempt, { lifeMs, atNs }: NodeExit, ops: readonly Op[]): boolean {
   const faultNs = ops.find(({ process }) => typeof process !== 'number')?.timeNs;
   if (firstAtMs === undefined || lifeMs === undefined || atNs === undefined || faultNs === undefined) return false;
-  return faultNs < atNs && faultNs / 1e6 - firstAtMs > 1.5 * lifeMs;
+  return faultNs < atNs && faultNs / 1e6 - firstAtMs > lifeMargin * lifeMs;
 }
 
 function wordsIn(text: string): readonly string[] {
