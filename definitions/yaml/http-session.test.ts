@@ -348,6 +348,7 @@ describe('a write that sends a version', () => {
   test.each<[string, Habits, boolean]>([
     [ofWrite, {}, false],
     [ofWrite, { ignores: 'PUT' }, true],
+    [`${ofWrite}fail: [429]\n`, { refusal: [429, ''] }, true],
     [withCas('rev={version}'), { ignores: 'POST' }, true],
     [withCas('rev={version:0}'), { ignores: 'POST' }, false],
   ])('the run learns whether a cas may expect null: %#', async (yaml, habits, lacksCreate) => {

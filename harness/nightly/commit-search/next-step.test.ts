@@ -78,6 +78,12 @@ test('another test keeps the commits that have failed, and none of the passes', 
   expect(nextStep(commits, search, null)).toMatchObject({ trial: { commit: 'c3', runs: 1 } });
 });
 
+test('another definition keeps no commit, because its clients and checks may let one pass', () => {
+  const search = { ...searchModel({ commits: lineOf('..BB', 1).commits, bad: 'c3' }, 1), test: 'keys-definition' };
+  expect(Object.keys(withTest(search, 'other-definition').tallies).toSorted()).toEqual(['c2', 'c3']);
+  expect(withTest(search, 'keys-other').tallies).toEqual({});
+});
+
 test('no seed runs twice, apart from the one that has failed', () => {
   const result = { passed: 2, hasFailed: true, spoiled: null, seeds: 3 };
   const search = withResult(newSearch('c1'), { commit: 'c1', seed: 50, runs: 8 }, result);
