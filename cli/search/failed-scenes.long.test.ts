@@ -35,6 +35,7 @@ test('a failed scene is reduced to a test file that tells the bug from the fix',
   const shrunk = await call('shrink', run);
   expect(shrunk).toMatch(/reduced from 5 to 3 steps.*fails 3 of 3 runs.*n3 answers "read" with null/s);
   const [, reduced = ''] = /Regression test: +(\S+)/.exec(shrunk) ?? [];
+  expect(readFileSync(reduced, 'utf8')).toMatch(/^failed: 3 of 3 runs\nreached:\n {2}operations: /m);
   expect(await call('retest', reduced, '--seeds', '1')).toMatch(/^INVALID: .*in the recorded way/);
 
   writeFileSync(server, correct);

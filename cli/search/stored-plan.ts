@@ -12,13 +12,12 @@ import {
   replay,
   replayUntil,
   shrinkFailure,
-  shrinkTestFile,
+  shrinkTestFiles,
   shrunkPlanText,
   stoppedReplayText,
-  writeSceneTest,
 } from '#harness/search';
 import { runFiles, storeJson } from '#harness/stored';
-import { loadSystem, repeatableRun } from '#systems';
+import { repeatableRun } from '#systems';
 import { printResult, say } from '../print.ts';
 import { terminalRunner } from '../terminal-runner.ts';
 import { builtInRun } from './built-in-run.ts';
@@ -139,12 +138,8 @@ export async function shrinkPlanCommand(
     leftMs,
   });
   if ('verdict' in result) return answerNotFound(result, 'shrink', options);
-  const test =
-    result.explanation?.scene === undefined
-      ? null
-      : writeSceneTest(result.explanation, await loadSystem((await run.open(run.plan)).profile.source));
   const deadline = AbortSignal.timeout(Math.max(0, Math.floor(leftMs())));
-  await shrinkTestFile(run, result, { runner, store, deadline, wasExplained });
+  const test = await shrinkTestFiles(run, result, { runner, store, deadline, wasExplained });
   printResult(options, result, () =>
     shrunkPlanText(result, { isExact: run.isSupervised || result.from !== run.files.directory, test }),
   );

@@ -43,7 +43,7 @@ export { isSameViolation } from './lab/related-violations.ts';
 export { type RepeatableRun, storedFailure } from './lab/repeatable-run.ts';
 export { failedAssertions } from './lab/retest-demands.ts';
 export { type RunDifference, runDifference } from './lab/run-difference.ts';
-export { sideFailureLines } from './lab/side-failures.ts';
+export { SideFailures, sideFailureLines } from './lab/side-failures.ts';
 export {
   doubtHeadline,
   doubtText,
@@ -65,7 +65,7 @@ export { writeFirstTestFiles } from './test-files/first-test-file.ts';
 export { measureFile, measuringShare, withOwnRate } from './test-files/measure-file.ts';
 export { type OpenTestFile, openTestFile, systemOfFile, type TestFileRequest } from './test-files/open-test-file.ts';
 export { runTestFile, type TestedFile, untestedFile } from './test-files/run-test-file.ts';
-export { shrinkTestFile } from './test-files/shrink-test-file.ts';
+export { shrinkTestFiles } from './test-files/shrink-test-files.ts';
 export { mayReplace } from './test-files/stored-test-file.ts';
 export { fileEnvironments, testFileSchema } from './test-files/test-file.ts';
 export { testedFilesSummary, testedFilesText } from './test-files/tested-files-text.ts';

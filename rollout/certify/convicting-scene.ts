@@ -13,7 +13,7 @@ import {
 import type { TestedSystem } from '#harness/plan';
 import { type Explained, explainedList, explanationParts, sceneSvg } from '#harness/report';
 import { runAndReport, type TestRunner } from '#harness/run';
-import { explainScene, sideFailureLines, storedFailure, writeSceneTest } from '#harness/search';
+import { explainScene, SideFailures, sideFailureLines, storedFailure, writeSceneTest } from '#harness/search';
 import { readPlan, runFiles, storeText } from '#harness/stored';
 import type { Trial } from './certificate.ts';
 
@@ -57,10 +57,12 @@ export async function convictingScene(
         { violation, runner, store, deadline, isOwnPage: true },
       ));
     if (failure?.explained.scene === undefined) return null;
-    for (const line of sideFailureLines(failure.others)) say(visibleText(line));
     const diagram = join(request.directory, 'scene.svg');
     storeText(diagram, sceneSvg(failure.explained.scene.shown).text);
-    const testFile = writeSceneTest(failure.explained, system, join(request.directory, 'scene.yaml'));
+    const others = new SideFailures(failure.others);
+    const path = join(request.directory, 'scene.yaml');
+    const testFile = await writeSceneTest(failure.explained, system, { runner, store, deadline, others }, path);
+    for (const line of sideFailureLines(others.all)) say(visibleText(line));
     return { explanation: failure.explained, diagram, testFile };
   } catch (error) {
     // The answer is known already, and must not get lost.

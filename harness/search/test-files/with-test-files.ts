@@ -1,32 +1,22 @@
 /** Gives the new findings of a hunt their test files. That of an explained one has the steps of the explanation, with round numbers if those fail as often. */
 import { existsSync } from 'node:fs';
-import { commandOn, errorLine, OperatingError } from '#foundation';
+import { commandOn, errorLine } from '#foundation';
 import { asksForVirtualTime, type TestedSystem } from '#harness/plan';
 import type { Explained } from '#harness/report';
 import { runFiles } from '#harness/stored';
 import { type HuntedSystem, type ReportedFailure, standingOf } from '../hunt/report/hunt-report.ts';
-import { Laboratory, type LaboratoryContext } from '../lab/laboratory.ts';
-import { isSameViolation } from '../lab/related-violations.ts';
+import type { LaboratoryContext } from '../lab/laboratory.ts';
 import { runOfSystem, storedFailure } from '../lab/repeatable-run.ts';
 import { type SideFailure, SideFailures } from '../lab/side-failures.ts';
-import { type FailingReach, recordedReach } from '../retest/reach/recorded-reach.ts';
-import type { Rate } from '../triage/failure-rates.ts';
 import { type Draft, explainedDrafts } from './drafts-of-run.ts';
-import { ownRate, rateIfAsOften } from './file-rate.ts';
-import { type FileRun, fileRun } from './file-run.ts';
 import { firstTestFile, recordedKeys, whyNoFile } from './first-test-file.ts';
 import { type OpenTestFile, openTestFile } from './open-test-file.ts';
-import { roundDraft } from './round-draft.ts';
 import { mayReplace, storeTestFile, testPathFor } from './stored-test-file.ts';
 import { testFileText } from './test-file-text.ts';
+import { type Trying, triedDraft } from './tried-draft.ts';
 import { writeSceneTest } from './write-scene-test.ts';
 
-/** `others` gets the failures of another kind that its runs meet. */
-type Trying = LaboratoryContext & Readonly<{ others: SideFailures }>;
-
 type TestFields = Pick<ReportedFailure, 'test' | 'whyNoTest' | 'whyWholeTest'>;
-
-const whyAside = 'It ran a draft of the regression test, and may be another bug.';
 
 /**
  * The report, in which each new finding names its `test`, or says `whyNoTest`. An error loses only that file. `context` null: this machine
@@ -54,8 +44,9 @@ export async function withTestFiles(
       continue;
     }
     try {
-      for (const explained of failure.explanations) writeSceneTest(explained, system);
-      const better = isNew && (await testOf({ ...failure, ...first }, system, context && { ...context, others }));
+      const trying = isNew && context !== null ? { ...context, others } : null;
+      const better = isNew && (await testOf({ ...failure, ...first }, system, trying));
+      for (const explained of failure.explanations) await writeSceneTest(explained, system, trying);
       failures.push({ ...failure, ...bestOf(first, better || {}) });
     } catch (error) {
       failures.push({ ...failure, ...(isNew && bestOf(first, { whyNoTest: errorLine(error) })) });
@@ -123,64 +114,12 @@ export async function testOf(
     openTestFile(path, { load: async () => system, text: testFileText(one) });
   for (const found of drafts.map((draft): Draft => ({ ...draft, ...common }))) {
     const { plan } = (await open(found)).plan(0);
-    const tried = trying === null ? untried(found) : await triedDraft(found, open, trying);
+    const tried = await triedDraft(found, open, trying);
     if (tried === null) continue;
     storeTestFile(path, testFileText(tried, { sentence, explained, plan }), { isFinal: tried.failed !== undefined });
     return { test: path };
   }
   return { whyWholeTest: `its steps did not fail as a file. ${exporting}` };
-}
-
-/** A rate lets a change pass, so steps get one only together with what their failing runs have reached. A scene is written as it was played. */
-function untried(draft: Draft): Draft {
-  return draft.scene === undefined ? { ...draft, failed: undefined } : draft;
-}
-
-/** The draft with the rate and the reach of its own runs, and with round numbers if those fail as often. Null: it does not fail. */
-async function triedDraft(
-  found: Draft,
-  open: (draft: Draft) => Promise<OpenTestFile>,
-  trying: Trying,
-): Promise<Draft | null> {
-  const { runner, others } = trying;
-  const round = roundDraft(found);
-  using lab = new Laboratory(trying);
-  const [kind = ''] = found.failure ?? [];
-  const recorded = { kind, check: '', place: kind };
-  // The finding is known already, so a run that cannot be made counts as an interrupted one.
-  const trialRun = async (draft: Draft, seed: number): Promise<FileRun | null> => {
-    try {
-      return await fileRun(await open(draft), lab, { seed, endsEarly: true, recordsReach: true });
-    } catch (error) {
-      if (!(error instanceof OperatingError)) throw error;
-      runner.say(`the regression test could not be tried, so its rate is not known yet: ${errorLine(error)}`);
-      return null;
-    }
-  };
-  const failing = new Map<Draft, readonly FailingReach[]>();
-  const rated = (draft: Draft, failed: Rate): Draft => {
-    const reached = recordedReach(failing.get(draft) ?? []);
-    return reached === null ? untried(draft) : { ...draft, failed, reached };
-  };
-  const fails = async (draft: Draft, seed: number): Promise<boolean | null> => {
-    const run = await trialRun(draft, seed);
-    if (run === null) return null;
-    const { attempt } = run;
-    lab.settle(attempt.directory, others.addOthers(attempt, [recorded], whyAside));
-    const violation = attempt.violations?.find((one) => isSameViolation(recorded, one));
-    const hasFailed = violation !== undefined;
-    if (hasFailed && run.failing !== null) failing.set(draft, [...(failing.get(draft) ?? []), run.failing(violation)]);
-    (runner.log ?? runner.say)(
-      `the regression test${draft === round ? ' with round numbers' : ''}, run ${seed}: it ${hasFailed ? 'fails' : 'does not fail'}`,
-    );
-    return hasFailed;
-  };
-  const asOften = round && (await rateIfAsOften(found.failed ?? { failed: 1, runs: 1 }, (seed) => fails(round, seed)));
-  if (round !== null && asOften !== null) return rated(round, asOften);
-  // A scene is written as it was played, and a file without a rate claims none.
-  if (found.failed === undefined || found.scene !== undefined) return found;
-  const failed = await ownRate(found.failed, (seed) => fails(found, seed));
-  return failed && rated(found, failed);
 }
 
 /** Steps that failed once, and then in none of their further runs, would pass with the bug. */

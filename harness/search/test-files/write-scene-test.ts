@@ -3,15 +3,22 @@ import { dirname } from 'node:path';
 import { environmentNames, type TestedSystem, traitsOf } from '#harness/plan';
 import type { Explained } from '#harness/report';
 import { readPlan, runFiles, storeText } from '#harness/stored';
-import { sceneDraft } from './drafts-of-run.ts';
+import { type Draft, sceneDraft } from './drafts-of-run.ts';
 import { portablePath } from './first-test-file.ts';
+import { type OpenTestFile, openTestFile } from './open-test-file.ts';
 import { testFileText } from './test-file-text.ts';
+import { type Trying, triedDraft } from './tried-draft.ts';
 
 /**
- * Writes the reduced scene of an explanation as a test file, and returns its path (default: in its short run). The runs of the explanation
- * give its rate. Null: no scene has failed again, or the system cannot be simulated.
+ * Writes the reduced scene of an explanation as a test file, and returns its path (default: in its short run). `trying` measures it, as any
+ * other draft. Null: no scene has failed again, or the system cannot be simulated.
  */
-export function writeSceneTest(explained: Explained, system: TestedSystem, wantedPath?: string): string | null {
+export async function writeSceneTest(
+  explained: Explained,
+  system: TestedSystem,
+  trying: Trying | null,
+  wantedPath?: string,
+): Promise<string | null> {
   const {
     scene,
     enough,
@@ -31,13 +38,12 @@ export function writeSceneTest(explained: Explained, system: TestedSystem, wante
     : undefined;
   const { isBundled, source } = test.profile;
   const ofSystem = isBundled !== true && { system: portablePath(source, dirname(path)) };
-  storeText(
-    path,
-    testFileText(
-      { ...draft, ...ofSystem, environment: undefined, failure: kind === undefined ? undefined : [kind], failed },
-      { ...scene.shown, explained, plan },
-    ),
-    { isExact: true },
-  );
+  const open = (one: Draft): Promise<OpenTestFile> =>
+    openTestFile(path, { load: async () => system, text: testFileText(one) });
+  const failure = kind === undefined ? undefined : [kind];
+  const found = { ...draft, ...ofSystem, environment: undefined, failure, failed };
+  const tried = await triedDraft(found, open, failed === undefined ? null : trying);
+  if (tried === null) return null;
+  storeText(path, testFileText(tried, { ...scene.shown, explained, plan }), { isExact: true });
   return path;
 }

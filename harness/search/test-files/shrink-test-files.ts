@@ -7,14 +7,33 @@ import { SideFailures, sideFailureLines } from '../lab/side-failures.ts';
 import type { ShrunkPlan } from '../shrink/shrink-plan.ts';
 import { wholeRunText } from './first-test-file.ts';
 import { readTestFile, storeTestFile, testPathFor } from './stored-test-file.ts';
+import type { Trying } from './tried-draft.ts';
 import { testOf } from './with-test-files.ts';
+import { writeSceneTest } from './write-scene-test.ts';
 
 /** `wasExplained`: the run had an explanation before, as after a hunt that was killed. */
 type Request = LaboratoryContext & Readonly<{ wasExplained: boolean }>;
-type Shrinking = Request & Readonly<{ path: string; system: TestedSystem }>;
+type Shrinking = Request & Trying & Readonly<{ path: string; system: TestedSystem }>;
 
-/** Replaces the first test file of a run by what `shrink` has found. An error loses only that, and is said. */
-export async function shrinkTestFile(run: RepeatableRun, result: ShrunkPlan, context: Request): Promise<void> {
+/** Writes the test files of what `shrink` has found, and returns that of a reduced scene, if there is one. */
+export async function shrinkTestFiles(
+  run: RepeatableRun,
+  result: ShrunkPlan,
+  context: Request,
+): Promise<string | null> {
+  const { explanation } = result;
+  const others = new SideFailures();
+  await replaceFirstFile(run, result, { ...context, others });
+  const ofScene =
+    explanation?.scene === undefined || run.defined === undefined
+      ? null
+      : await writeSceneTest(explanation, await run.defined.system(), { ...context, others });
+  for (const line of sideFailureLines(others.all)) context.runner.say(line);
+  return ofScene;
+}
+
+/** An error loses only the better file, and is said. */
+async function replaceFirstFile(run: RepeatableRun, result: ShrunkPlan, context: Request & Trying): Promise<void> {
   const { runner } = context;
   try {
     const failure = await storedFailure(run.files);
@@ -38,11 +57,8 @@ async function ofSimulation(
 ): Promise<void> {
   // New steps get their file as soon as they are known.
   if (explanation === undefined || (!wasExplained && explanation.scene === undefined)) return;
-  const others = new SideFailures();
   const failure = { directory: files.directory, sentence: fromSentence, explanations: [explanation], test: path };
-  // A scene is written as it was played, so it needs no trial run.
-  await testOf(failure, system, explanation.scene === undefined ? { ...context, others } : null);
-  for (const line of sideFailureLines(others.all)) context.runner.say(line);
+  await testOf(failure, system, context);
 }
 
 /** The runs of the smallest plan have the stored seed, which may fail far more often than those of a file. So the file gets no rate. */
