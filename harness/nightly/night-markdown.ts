@@ -57,10 +57,10 @@ function findingSections(
 
 /** The run of its last sighting is in the archive of an earlier job. */
 function unseenSections(bug: Bug, testPath?: (bug: Bug) => string): readonly (readonly string[])[] {
-  const { id, fingerprint, isKnown } = bug;
+  const { id, fingerprint, isKnown, sighting } = bug;
   const lines = [
     `Reproduce: ${bugCommand(bug, testPath?.(bug))}`,
-    ...(isKnown ? [] : [`Entry for "known": ${knownEntryLine({ fingerprint })}`]),
+    ...(isKnown ? [] : [`Entry for "known": ${knownEntryLine({ fingerprint, fails: sighting.fails })}`]),
   ];
   return [[`## ${stateWord(bug)}: ${id}`], block(lines)];
 }

@@ -11,7 +11,7 @@ import { milderTwins } from './milder-twins.ts';
 import { densePlan, faultsOf, modelLaboratory, on, stepsOf } from './testing/model-laboratory.ts';
 
 /** The run fails if it has all its steps, however mild they are. `sentence`: its first line. */
-async function concluded(plan: RunPlan, sentence = 'a write is lost') {
+async function concluded(plan: RunPlan, sentence = 'a write is lost', fresh: Answers['fresh'] = null) {
   const steps = stepsOf(plan);
   const lab = modelLaboratory((one) => (faultsOf(one).length === steps.length ? 'fails' : 'passes'));
   const [last, step] = [await lastStep({ plan, steps, signMs: null }, lab), steps.at(-1)];
@@ -19,6 +19,7 @@ async function concluded(plan: RunPlan, sentence = 'a write is lost') {
   const milder = await milderTwins(last.failing, step.index, { lab, mayRun: () => true });
   const answers: Answers = {
     ...unanswered(),
+    fresh,
     stored: { last, milder, withKills: null, doesRepeat: true, struck: { step, call: null } },
   };
   const violation = { ...last.failing.violation, sentence };
@@ -30,6 +31,13 @@ async function concluded(plan: RunPlan, sentence = 'a write is lost') {
 test('the loss of data is not called needless while an earlier step still has it', async () => {
   expect((await concluded(densePlan([on('power', 'n1')]))).notNeeded).toEqual(['the loss of unsynced data']);
   expect((await concluded(densePlan([on('power', 'n1'), on('power', 'n2')]))).notNeeded).toEqual([]);
+});
+
+test('a bug that needs many steps has its rate too', async () => {
+  const ease = { failed: 2, tries: 9, steps: ['partition', 'power', 'partition', 'pause', 'kill'] };
+  const fresh = { isMinimal: true, ease, best: null, measured: [], inVain: 0 } as unknown as Answers['fresh'];
+  const { fails } = await concluded(densePlan([on('kill', 'n1')]), undefined, fresh);
+  expect(fails).toBe('2/9 after partition + power + partition + pause + kill');
 });
 
 test('a hunt does not learn an event that never came', async () => {

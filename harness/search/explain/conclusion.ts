@@ -124,9 +124,6 @@ export function conclusion(given: Answers, { found, isCutShort }: Circumstances)
   };
 }
 
-/** An entry has to fit into a line of the screen. */
-const failsLengthMax = 44;
-
 /** It has only what twins have shown to be needed, or the same bug would later seem to come from easier steps. */
 function failsText(answers: Answers): string | null {
   const ease = answers.fresh?.isMinimal === true ? answers.fresh.ease : null;
@@ -143,7 +140,7 @@ function failsText(answers: Answers): string | null {
     ),
   );
   const text = easeText({ ...ease, steps });
-  return text.length <= failsLengthMax && parseEase(text) !== null ? text : null;
+  return parseEase(text) === null ? null : text;
 }
 
 /** A step is called the trigger only if a run that differs in nothing else has passed. */

@@ -77,12 +77,17 @@ export function runParts(directory: string | null, command?: string): readonly A
   return [toCopy('Files', directory), toCopy('Reproduce', command ?? commandOn('replay', directory))];
 }
 
+const commentColumnsMin = 16;
+
 /** The lines that can be pasted under `known`. If there are several, each has the beginning of its sentence. */
 export function entryPart(findings: readonly Pick<Finding, 'fingerprint' | 'fails' | keyof Told>[]): AnswerPart {
   const label = 'Entry for "known"';
   const items = findings.map(({ fingerprint, fails, ...told }) => {
     const line = knownEntryLine({ fingerprint, fails }, findings.length > 1 ? failureWords(told).what : undefined);
-    return oneLine(line, screenSize.columns - `${label}: `.length);
+    // Only the comment may be cut, because the rest is pasted.
+    const entry = knownEntryLine({ fingerprint, fails });
+    const room = screenSize.columns - `${label}: `.length;
+    return entry.length + commentColumnsMin > room ? entry : oneLine(line, room);
   });
   return { label, items, isToCopy: true, itemsMin: 1 };
 }

@@ -56,6 +56,12 @@ test('one failed file has the recorded failure, its steps, its code and its comm
   expect(text).toContain('\nReproduce: npx ballotproof replay tries/1\nEntry for "known": - { fingerprint: "f" }\n');
 });
 
+test('an entry for "known" is whole, however long it is', () => {
+  const fails = '2/9 after wide partition + wide power + pause + partition + aimed kill';
+  const findings = failed.findings.map((one) => ({ ...one, fingerprint: '02fd2693969d-network+power', fails }));
+  expect(testedFilesText([{ ...failed, findings }])).toContain(`, fails: "${fails}" }\n`);
+});
+
 test('one file that passes says once what it has not shown', () => {
   expect(textOf(passed)).toBe(`VALID: faults/valid-0.yaml: no violation in 5 runs.\nNot tested: ${noReach}.\n`);
 });
