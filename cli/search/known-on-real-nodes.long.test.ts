@@ -36,9 +36,8 @@ test('a known bug is recognized on real nodes, unless the other faults fail too'
     workers: 1,
     directory: files.directory,
     violation: (await storedFailure(files)) ?? expect.unreachable(),
-    listed: ['restart'],
-    isListed: (needs) => needs.includes('restart'),
+    triggers: { listed: ['restart'], isListed: (needs) => needs.includes('restart') },
     takeOther: () => false,
   });
-  expect(carried).toEqual({ doubt: expect.stringContaining('the other faults of that time fail so too') });
+  expect(carried?.trigger).toEqual({ doubt: expect.stringContaining('the other faults of that time fail so too') });
 });

@@ -103,7 +103,7 @@ export function withEachFinding(
   record: NightRecord,
   fieldsOf: (
     finding: NightRecord,
-  ) => Partial<Learned & Pick<Finding, 'fingerprint' | 'names' | 'isExplained' | 'standing' | 'entry'>>,
+  ) => Partial<Learned & Pick<Finding, 'fingerprint' | 'names' | 'isExplained' | 'fails' | 'standing' | 'entry'>>,
 ): NightRecord {
   const [main, ...more] = findingRecords(record).map(fieldsOf);
   const moreFindings = record.moreFindings?.map((finding, at) => ({ ...finding, ...more[at] }));
@@ -118,6 +118,7 @@ export function findingRecords({ moreFindings = [], ...record }: NightRecord): r
     entry: _entry,
     isExplained: _isExplained,
     isWrongData: _isWrongData,
+    fails: _fails,
     test: _test,
     bug: _bug,
     ...shared

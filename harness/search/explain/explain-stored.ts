@@ -1,13 +1,12 @@
 import { accessSync, constants } from 'node:fs';
 import { errorLine, NoRoute, orElse } from '#foundation';
 import { CannotSimulate } from '#harness/cluster';
-import type { Explained } from '#harness/report';
 import { hasResults, readExplained } from '#harness/report';
 import { runFiles } from '#harness/stored';
 import { type RepeatableRun, storedViolations } from '../lab/repeatable-run.ts';
 import type { SideFailures } from '../lab/side-failures.ts';
 import { OutOfTime } from './experimenter.ts';
-import { type ExplainRequest, explainFailure } from './explain-failure.ts';
+import { type ExplainedFailure, type ExplainRequest, explainFailure } from './explain-failure.ts';
 import { explanationLine } from './explanation-words.ts';
 import { hasUnfinishedExplanation } from './kept-experiments.ts';
 
@@ -17,10 +16,10 @@ import { hasUnfinishedExplanation } from './kept-experiments.ts';
  */
 export async function explainStored(
   run: RepeatableRun,
-  place: Pick<ExplainRequest, 'runner' | 'store' | 'workers' | 'deadline'>,
+  place: Pick<ExplainRequest, 'runner' | 'store' | 'workers' | 'deadline' | 'listedEase'>,
   aside: SideFailures,
   wantedKind?: string,
-): Promise<Readonly<{ explained: Explained; isNew: boolean }> | null> {
+): Promise<(Pick<ExplainedFailure, 'explained' | 'ease'> & Readonly<{ isNew: boolean }>) | null> {
   const stored = readExplained(run.files);
   const result = stored?.directories.result ?? null;
   const isWhole =
@@ -33,10 +32,16 @@ export async function explainStored(
   const isOwnPage = orElse(() => accessSync(run.files.directory, constants.W_OK) === undefined, false);
   const ignored = violations.slice(0, violations.indexOf(violation));
   try {
-    const { explained, others } = await explainFailure(run, { ...place, violation, ignored, isOwnPage, resumes: true });
+    const { explained, others, ease } = await explainFailure(run, {
+      ...place,
+      violation,
+      ignored,
+      isOwnPage,
+      resumes: true,
+    });
     for (const other of others) aside.add(other);
     place.runner.say(explanationLine(explained));
-    return { explained, isNew: true };
+    return { explained, isNew: true, ...(ease && { ease }) };
   } catch (error) {
     if (error instanceof OutOfTime) return stored && { explained: stored, isNew: false };
     if (error instanceof CannotSimulate || error instanceof NoRoute) throw error;

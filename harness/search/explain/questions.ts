@@ -35,7 +35,7 @@ export type Questions = Readonly<{
   /** Whether the questions end as soon as the trigger is shown to be a suspected one (default: false). */
   endsAtSuspect?: boolean;
   /** That of an entry of `known` with which the failure is compared (default: none). */
-  listedEase?: Ease;
+  listedEase?: Ease | undefined;
   /** What the comparison with a baseline has shown (default: nothing). */
   failedAgain?: FailedAgain | undefined;
 }>;

@@ -1,4 +1,4 @@
-/** Real nodes do not repeat, so the trigger of a violation that may be a known one is looked for in the simulator. */
+/** Real nodes do not repeat, so the trigger and the rate of a violation that may be a known one come from the simulator. */
 import { counted, errorLine, shownPath } from '#foundation';
 import { simulatorName } from '#harness/plan';
 import { hasLocalNodes } from '#harness/report';
@@ -10,7 +10,7 @@ import { isSameViolation } from '../lab/related-violations.ts';
 import { type RepeatableRun, storedViolations } from '../lab/repeatable-run.ts';
 import { SideFailures } from '../lab/side-failures.ts';
 import { exactNeeds } from '../triage/known-findings.ts';
-import type { Carried, Carry, Sighting } from '../triage/suspect.ts';
+import type { Carried, CarriedTrigger, Carry, Sighting } from '../triage/suspect.ts';
 import { counterpart } from './counterpart.ts';
 import { courseOf } from './course.ts';
 import { findAgain, type Searched } from './find-again.ts';
@@ -31,7 +31,7 @@ export function carrySighting(open: (directory: string) => Promise<RepeatableRun
       if (!run?.defined || !hasLocalNodes(run.plan) || isWorker()) return null;
       return await carried(run, run.defined, { ...sighting, deadline });
     } catch (error) {
-      return { doubt: `the search in the simulator has failed: ${errorLine(error).replace(/\.$/, '')}` };
+      return { trigger: { doubt: `the search in the simulator has failed: ${errorLine(error).replace(/\.$/, '')}` } };
     }
   };
 }
@@ -39,24 +39,28 @@ export function carrySighting(open: (directory: string) => Promise<RepeatableRun
 type Defined = NonNullable<RepeatableRun['defined']>;
 
 async function carried(run: RepeatableRun, defined: Defined, sighting: Sighting): Promise<Carried> {
-  const { runner, deadline, violation, listed, isListed, takeOther } = sighting;
-  runner.say('it may be a known bug; looking for its trigger in the simulator');
+  const { runner, deadline, violation, triggers, takeOther } = sighting;
+  runner.say('it may be a known bug; looking for it in the simulator');
   const searched = await findAgain(run, { ...sighting, kind: violation.kind });
   const { found, others, rival } = searched;
   // In the simulator, a crash may have another kind.
   for (const other of others) if (other.kind !== found?.attempt.kind) takeOther(other);
+  const { ease } = found ?? {};
+  if (triggers === undefined) return { ease };
+  const { listed, isListed } = triggers;
   const suspected = suspectedTrigger(searched, runner.stop.aborted || deadline.aborted);
-  let result: Carried = suspected;
+  let trigger: CarriedTrigger = suspected;
   if ('needs' in suspected && suspected.passes > 0) {
     const sorts = isListed(suspected.needs) ? listed : tellingSorts(suspected.needs);
-    result = await besideOtherFaults(run, defined, { ...suspected, sorts, rival }, sighting);
+    trigger = await besideOtherFaults(run, defined, { ...suspected, sorts, rival }, sighting);
   }
   // The link of a run is about its first violation.
   const [first] = await storedViolations(run.files);
-  if (found === null || first === undefined || !isSameViolation(violation, first)) return result;
-  if ('needs' in result && isListed(result.needs)) standFor(run, found.run.files, found.tie.sentence, found.isDoubtful);
+  if (found === null || first === undefined || !isSameViolation(violation, first)) return { trigger, ease };
+  if ('needs' in trigger && isListed(trigger.needs))
+    standFor(run, found.run.files, found.tie.sentence, found.isDoubtful);
   else await linkFound(run, searched, { ...sighting, confirms: false });
-  return result;
+  return { trigger, ease };
 }
 
 /**
@@ -68,11 +72,11 @@ async function besideOtherFaults(
   defined: Defined,
   { needs, passes, since, sorts, rival }: Suspected & Pick<Searched, 'rival'> & Readonly<{ sorts: readonly string[] }>,
   sighting: Sighting,
-): Promise<Carried> {
+): Promise<CarriedTrigger> {
   const { runner, violation: wanted, takeOther } = sighting;
   const placed = await run.placed(run.plan, simulatorName);
   const { plan, steps } = withoutSorts({ ...(await courseOf(run, wanted)), plan: placed }, sorts, since);
-  const doubt = (end: string): Carried => ({
+  const doubt = (end: string): CarriedTrigger => ({
     doubt: `its trigger in the simulator is "${tellingSorts(needs).join('+')}", but the other faults of that time ${end}`,
   });
   using lab = new Laboratory(sighting);
@@ -89,7 +93,11 @@ async function besideOtherFaults(
     if (others.all.map(takeOther).includes(true)) lab.settle(attempt.directory, true);
     if (violation !== undefined && attempt.directory !== null) {
       const question = { violation, ignored: [], isOwnPage: false, suspected: sorts, endsAtSuspect: true };
-      const failure = await explainFailure(defined.runAt(attempt.directory), { ...sighting, ...question });
+      const failure = await explainFailure(defined.runAt(attempt.directory), {
+        ...sighting,
+        ...question,
+        listedEase: undefined,
+      });
       discardOthers(failure, takeOther, runner.say);
       const own = tellingSorts((failure.isSettled && exactNeeds(failure.explained)) || []);
       if (own.length === 0 || !own.every((sort) => sorts.includes(sort))) {

@@ -24,7 +24,7 @@ type Request = FindRequest &
 export async function withOtherWorld(report: HuntedSystem, request: Request): Promise<HuntedSystem> {
   const others = new SideFailures(report.otherFailures);
   const real = report.environments?.find(hasLocalNodes)?.environment;
-  const simulate = async ({ directory, sentence }: ReportedFailure): Promise<Partial<ReportedFailure>> => {
+  const simulate = async ({ directory, sentence, violations }: ReportedFailure): Promise<Partial<ReportedFailure>> => {
     if (!request.explains || !request.simulates) return {};
     if (request.runner.stop.aborted || request.deadline.aborted)
       return { whyWholeTest: 'the hunt has ended before its search in the simulator. "replay" makes it.' };
@@ -34,8 +34,12 @@ export async function withOtherWorld(report: HuntedSystem, request: Request): Pr
     for (const other of local.otherFailures) others.add(other);
     if (!('run' in local)) return { whyWholeTest: local.obstacle ?? `${local.sentence}.` };
     const [exact, explained] = [exactFinding(run.files), readExplained(local.run.files)];
+    const [own, ...alsoSeen] = violations;
+    // A doubtful run may have another bug, whose rate must not go into the entry of this one.
+    const fails = exact?.isDoubtful === true ? undefined : explained?.fails;
     return {
       exact,
+      ...(fails !== undefined && { violations: [{ ...own, fails }, ...alsoSeen] }),
       ...(explained && { explanations: [explained] }),
       ...(exact?.test === undefined
         ? { whyWholeTest: 'no steps were confirmed. Try "export --test".' }

@@ -2,7 +2,7 @@
 
 import { counted, errorLine, invariant, OperatingError, StoreFull, shownPath, UsageError } from '#foundation';
 import { CannotSimulate, consent } from '#harness/cluster';
-import type { Violation } from '#harness/judge';
+import type { Ease, Violation } from '#harness/judge';
 import { type RunPlan, simulatedWith, simulatorName } from '#harness/plan';
 import { type Explained, readExplained } from '#harness/report';
 import { runFiles } from '#harness/stored';
@@ -41,6 +41,8 @@ export type FindRequest = LaboratoryContext &
     kind?: string;
     /** A simulated run that an earlier search has found, and whose explanation is unfinished. It has to repeat here (default: none). */
     begun?: RepeatableRun | undefined;
+    /** That of an entry of `known`, with which the failure will be compared (default: none). */
+    listedEase?: Ease | undefined;
   }>;
 
 /** A simulated run with the stored failure. `name`: its plan, in words. `explained` null: no experiments were made. */
@@ -50,6 +52,7 @@ export type FoundRun = Readonly<{
   attempt: Attempt;
   tie: Tie;
   explained: Explained | null;
+  ease?: Ease | undefined;
   isDoubtful?: boolean;
   /** Whether its tie is loose, and its trigger is not kin to the faults that came closest to the stored violation (default: false). */
   isApart?: boolean;
@@ -283,12 +286,13 @@ class FailureSearch implements Disposable {
   }
 
   async #examined(found: FoundRun): Promise<FoundRun | null> {
-    const { runner, store, workers, deadline = new AbortController().signal } = this.#request;
+    const { runner, store, workers, listedEase, deadline = new AbortController().signal } = this.#request;
     this.progress?.hold();
     this.#link(found);
     runner.say(shortLine(`it fails in the simulator too: ${shownPath(found.run.files.directory)}`));
     runner.show?.({ doing: 'experiments with the simulated failure' });
-    await explainStored(found.run, { runner, store, workers, deadline }, this.others, found.attempt.kind);
+    const place = { runner, store, workers, deadline, listedEase };
+    const { ease } = (await explainStored(found.run, place, this.others, found.attempt.kind)) ?? {};
     const explained = readExplained(found.run.files);
     const tie = explained === null ? found.tie : await tieOfTrigger(this.#course, explained, found.tie);
     if (tie === null) {
@@ -305,6 +309,7 @@ class FailureSearch implements Disposable {
       ...found,
       tie: whole,
       explained,
+      ease,
       isDoubtful: isUnproved || rivals.length > 0 || isDoubtful(this.#course, tie, explained?.enough?.steps.length),
     };
   }

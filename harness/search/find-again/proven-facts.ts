@@ -23,11 +23,11 @@ import { filesOfViolation } from './later-violation.ts';
  */
 export type ProvenTest = Rate & Readonly<{ text: string; symptom: string; isDoubtful?: boolean }>;
 
-/** `sorts`: those of the trigger. `isExamined`: its experiments have ended. Each part is absent if it was not shown for this very finding. It never throws. */
+/** `sorts`: those of the trigger. `fails`: for its entry of `known`. `isExamined`: its experiments have ended. Each part is absent if it was not shown for this very finding. It never throws. */
 export function provenFacts(
   run: RunFiles,
   { symptom, sentence }: Readonly<Record<'symptom' | 'sentence', string>>,
-): Readonly<{ sorts?: readonly string[]; test?: ProvenTest; isExamined?: true }> {
+): Readonly<{ sorts?: readonly string[]; fails?: string; test?: ProvenTest; isExamined?: true }> {
   const files = [filesOfViolation(run, sentence)].find(({ directory }) => existsSync(directory)) ?? run;
   const exact = exactFinding(files, sentence);
   const own = exact === undefined ? files : runFiles(exact.directory);
@@ -57,6 +57,7 @@ export function provenFacts(
   const test = surest ?? tests[0];
   return {
     ...(needs !== undefined && !isInDoubt && { sorts: triggerOf({}, needs) }),
+    ...(isOwn && !isInDoubt && explained.fails !== undefined && { fails: explained.fails }),
     ...(test && { test }),
     ...(isOwn && !hasUnfinishedExplanation(own) && { isExamined: true }),
   };

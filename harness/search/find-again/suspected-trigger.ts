@@ -4,7 +4,7 @@ import { type FaultPlan, tellingSorts, triggerSorts, withSteps } from '#nemesis'
 import type { BegunStep } from '../explain/begun-steps.ts';
 import { neededRuns } from '../test-files/file-verdict.ts';
 import { exactNeeds } from '../triage/known-findings.ts';
-import type { Carried } from '../triage/suspect.ts';
+import type { CarriedTrigger } from '../triage/suspect.ts';
 import { type Course, healedMs } from './course.ts';
 import type { Searched } from './find-again.ts';
 
@@ -18,7 +18,7 @@ const passing = { least: 6, most: 30 } as const;
 export function suspectedTrigger(
   { found, attempts, obstacle }: Searched,
   isOver: boolean,
-): Suspected | Extract<Carried, { doubt: string }> {
+): Suspected | Extract<CarriedTrigger, { doubt: string }> {
   if (obstacle !== null) return { doubt: `it cannot be simulated: ${obstacle.replace(/\.$/, '')}` };
   if (isOver) return { doubt: 'the time ended during the search in the simulator' };
   if (found === null) return { doubt: `it did not come back in ${counted(attempts.length, 'simulation')}` };

@@ -6,14 +6,14 @@ import type { ExplainedFailure, FailingRun } from '../explain/explain-failure.ts
 import { densePlan, faultsOf, on } from '../explain/testing/model-laboratory.ts';
 import { entriesFor, fingerprintToList } from './known-findings.ts';
 import { knownStanding } from './known-standing.ts';
-import type { Carried, Suspect } from './suspect.ts';
+import type { CarriedTrigger, Suspect } from './suspect.ts';
 
 const lost = (...after: readonly string[]): Violation => violationOfKind('lost write', 'data', after);
 const knownAs = (...needs: readonly string[]): string => fingerprintToList(lost(), 'kv', needs);
 const afterBoth = lost('power', 'restart', 'network');
 
 /** `needs`: what an explanation shows (default: none can be made). `tested` gets the faults of each further test. */
-type Truth = Readonly<{ needs?: readonly string[]; tested?: string[]; carried?: Carried }>;
+type Truth = Readonly<{ needs?: readonly string[]; tested?: string[]; carried?: CarriedTrigger }>;
 
 async function standingOf(
   violation: Violation,
@@ -29,7 +29,7 @@ async function standingOf(
       explain: async () =>
         needs === undefined ? null : ({ isSettled: true, explained: { needs } } as ExplainedFailure),
       attempt: async () => null,
-      carry: async () => carried ?? null,
+      carry: async () => (carried ? { trigger: carried } : null),
       alsoTest: async (plan) => void tested?.push(...faultsOf(plan).map(({ kind }) => kind)),
     },
     entriesFor(violation, 'kv', [entry]),
@@ -69,6 +69,9 @@ test.each([
   const explain: Suspect['explain'] = async () => ({ ease: { ...rate, steps } }) as unknown as ExplainedFailure;
   const entry = { fingerprint: 'f', sorts: null, eases: [{ failed: 2, tries: 16, steps }] };
   expect(await knownStanding({ violation, explain } as Suspect, [entry])).toMatchObject({ is });
+  const carry: Suspect['carry'] = async () => ({ ease: { ...rate, steps } });
+  const onRealNodes = { violation, explain: async () => null, carry } as unknown as Suspect;
+  expect(await knownStanding(onRealNodes, [entry])).toMatchObject({ is });
 });
 
 test('a run with the known violation is made again without its trigger', async () => {

@@ -1,6 +1,6 @@
 /** An entry of `known` covers one bug. A crash is told from others by its place. A lost write has none, so experiments look for its trigger. */
 
-import { easeText, type Standing } from '#harness/judge';
+import { type Ease, easeText, type Standing } from '#harness/judge';
 import { raceSort, tellingSorts, triggerSorts } from '#nemesis';
 import { sortAliases } from '#upgrade';
 import { withoutHoldsIn } from '../explain/avoidance.ts';
@@ -17,17 +17,23 @@ export async function knownStanding(suspect: Suspect, entries: readonly KnownEnt
   const listedEase = entries.flatMap(({ eases = [] }) => eases).at(-1);
   const suspected = [...new Set(entries.flatMap(({ sorts }) => sorts ?? []))];
   // Only the first call makes experiments, and those for the trigger alone would end before they have a rate.
-  const { ease: now } = (listedEase && (await suspect.explain({ suspected, listedEase }))) ?? {};
-  const standing = await standingByTrigger(suspect, entries);
+  const failure = listedEase && (await suspect.explain({ suspected, listedEase }));
+  const standing = await standingByTrigger(suspect, entries, listedEase);
   const { eases = [] } = entries.find(({ fingerprint }) => fingerprint === standing.knownAs) ?? {};
   const ease = eases.at(-1);
-  if (now === undefined || ease === undefined) return standing;
+  if (ease === undefined) return standing;
+  const { ease: now } = failure ?? (await suspect.carry?.({ listedEase })) ?? {};
+  if (now === undefined) return standing;
   if (eases.some((one) => ['alike', 'open'].includes(compareEase(now, one)))) return standing;
   const own = now.steps.length === 0 ? 'without any fault' : easeText(now);
   return { is: 'new', evidence: `fails ${own}, and the known bug only ${easeText(ease)}` };
 }
 
-async function standingByTrigger(suspect: Suspect, entries: readonly KnownEntry[]): Promise<Standing> {
+async function standingByTrigger(
+  suspect: Suspect,
+  entries: readonly KnownEntry[],
+  listedEase?: Ease,
+): Promise<Standing> {
   const wide = entries.find(({ sorts }) => sorts === null);
   if (wide !== undefined) return { is: 'known', knownAs: wide.fingerprint };
   if (entries.length === 0) return { is: 'new' };
@@ -49,7 +55,7 @@ async function standingByTrigger(suspect: Suspect, entries: readonly KnownEntry[
       : undefined;
   const isListed = (needed: readonly string[]): boolean => entryOf(triggerOf(violation, needed)) !== undefined;
   const isOpen = needs === undefined && entryOf(trigger) === undefined;
-  const carried = isOpen ? await suspect.carry?.({ listed, isListed }) : null;
+  const carried = isOpen ? (await suspect.carry?.({ triggers: { listed, isListed }, listedEase }))?.trigger : null;
   if (carried && 'needs' in carried) [needs, trigger] = [carried.needs, triggerOf(violation, carried.needs)];
   const entry = entryOf(trigger);
   const [own, known] = [trigger, listed].map((sorts) => `"${sorts.join('+')}"`);

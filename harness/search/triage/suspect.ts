@@ -1,4 +1,4 @@
-import type { Violation } from '#harness/judge';
+import type { Ease, Violation } from '#harness/judge';
 import type { RunPlan } from '#harness/plan';
 import type { ExplainedFailure, ExplainRequest, FailingRun } from '../explain/explain-failure.ts';
 import type { LaboratoryContext } from '../lab/laboratory.ts';
@@ -20,24 +20,28 @@ export type Suspect = Readonly<{
   attempt(plan: RunPlan): Promise<Observed | null>;
   /** Runs another plan as a test of its own: if it has this violation too, that gets a new standing. */
   alsoTest(plan: RunPlan): Promise<void>;
-  /** Looks for its trigger in the simulator. Null or absent: that is only for real nodes, or switched off. */
-  carry?(question: Pick<Sighting, 'listed' | 'isListed'>): Promise<Carried | null>;
+  /** Looks for it in the simulator. Only the first call does. Null or absent: that is only for real nodes, or switched off. */
+  carry?(question: Pick<Sighting, 'triggers' | 'listedEase'>): Promise<Carried | null>;
 }>;
 
-/** A violation on real nodes that an entry of `known` may cover. `listed`: the sorts of trigger of those entries. */
+/** A violation on real nodes that an entry of `known` may cover. */
 export type Sighting = Required<LaboratoryContext> &
   Readonly<{
     directory: string;
     violation: Violation;
     workers: number;
-    listed: readonly string[];
-    isListed: (needs: readonly string[]) => boolean;
+    /** `listed`: the sorts of trigger of those entries. Absent: its trigger is not in question. */
+    triggers?: Readonly<{ listed: readonly string[]; isListed: (needs: readonly string[]) => boolean }>;
+    listedEase?: Ease | undefined;
     /** Takes a failure that an experiment has met by chance. True: its files have to stay. */
     takeOther: (other: SideFailure) => boolean;
   }>;
 
 /** The sorts of faults that a sighting needs, or why they are not known, as a part of a sentence. */
-export type Carried = Readonly<{ needs: readonly string[] }> | Readonly<{ doubt: string }>;
+export type CarriedTrigger = Readonly<{ needs: readonly string[] }> | Readonly<{ doubt: string }>;
+
+/** `ease`: how easily it comes in the simulator. */
+export type Carried = Readonly<{ trigger?: CarriedTrigger; ease?: Ease | undefined }>;
 
 /** Carries a sighting into the simulator. Null: its nodes are not real ones on this machine. */
 export type Carry = (sighting: Sighting) => Promise<Carried | null>;

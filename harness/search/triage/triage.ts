@@ -16,7 +16,7 @@ import { entriesFor, type KnownEntry, renewalOf } from './known-findings.ts';
 import { knownStanding } from './known-standing.ts';
 import { observed, type Symptom } from './observed.ts';
 import { isKin } from './outcome-in.ts';
-import { type Carry, isNew, type Suspect, type Triaged } from './suspect.ts';
+import { type Carried, type Carry, isNew, type Suspect, type Triaged } from './suspect.ts';
 
 export type TriageParts = Required<LaboratoryContext> &
   Readonly<{
@@ -159,7 +159,7 @@ export class Triage {
     // The search for a violation of real nodes may meet other ones in the simulator.
     const explains = this.#parts.explains || (carry !== undefined && traitsOf(run.plan.environment).isVirtual);
     const takeOther = (other: SideFailure): boolean => this.addStray(other);
-    let needs: Triaged['needs'];
+    let carried = null as Carried | null;
     let failure = null as ExplainedFailure | null;
     const suspect: Suspect = {
       violation,
@@ -176,24 +176,15 @@ export class Triage {
       },
       carry: async (question) => {
         const { directory } = run.files;
-        const carried = await carry?.({
-          runner,
-          store,
-          deadline,
-          workers,
-          directory,
-          violation,
-          takeOther,
-          ...question,
-        });
-        if (carried && 'needs' in carried) ({ needs } = carried);
-        return carried ?? null;
+        const sighting = { runner, store, deadline, workers, directory, violation, takeOther, ...question };
+        return (carried ??= (await carry?.(sighting)) ?? null);
       },
       ...this.#attempts(violation, all),
     };
+    const measures = explains || carry !== undefined;
     let standing = await knownStanding(
       suspect,
-      entriesFor(violation, systemOfPlan(run.plan), known).map((entry) => (explains ? this.#withEase(entry) : entry)),
+      entriesFor(violation, systemOfPlan(run.plan), known).map((entry) => (measures ? this.#withEase(entry) : entry)),
     );
     const renewal = standing.is === 'new' ? renewalOf(violation, systemOfPlan(run.plan), known) : undefined;
     if (renewal !== undefined) standing = { ...standing, evidence: renewal };
@@ -217,7 +208,7 @@ export class Triage {
       ...violation,
       standing,
       ...(failure !== null && { failure }),
-      ...(needs && { needs }),
+      ...(carried?.trigger && 'needs' in carried.trigger && carried.trigger),
       ...(shown && { shown }),
       ...(failedAgain && { failedAgain }),
     };
