@@ -84,6 +84,7 @@ ${namedFaults.map(({ word, variants }) => `  ${word.padEnd(14)} ${inLines(varian
     'link:loss, link:duplicate and link:reorder take a rate in percent, such as link:loss=20 (default: a random rate).',
     'delay, crash and error hit system calls. They can be limited to some files, and can end in a kill or a power failure: delay:write=wal+kill.',
     'quorum:scenes holds the messages between the nodes of a --system, and lets them reach drawn quorums. Its windows may outlast --time-limit.',
+    'quorum:long-outage leaves all nodes without a quorum for minutes, whatever --time-limit is.',
     'quorum:old-data is a control: it makes even a correct --system lose a write.',
     `${clusterHelp}\n${unitsHelp}`,
   ],

@@ -7,8 +7,10 @@ export function describeFault(fault: WindowFault): FaultDescription {
   if (fault.kind === 'overlap') return together(fault.faults);
   if (fault.kind !== 'quorum') return faultType(fault.kind).describe(fault, (part) => describeFault(part).text);
   const { stages, variant } = fault;
-  if (stages.length === 0)
-    return { text: `quorum ${variant}`, targets: 'held messages between all nodes', lanes: [], lines: [] };
+  if (stages.length === 0) {
+    const targets = variant === 'long-outage' ? 'all nodes' : 'held messages between all nodes';
+    return { text: `quorum ${variant}`, targets, lanes: [], lines: [] };
+  }
   // These stages are many and short. The history has each of them.
   if (stages.some(({ clientsAt }) => clientsAt !== undefined)) {
     const last = together(stages.at(-1)?.faults ?? []);

@@ -126,6 +126,12 @@ export function measuresChange({ steps }: Schedule): boolean {
   return steps.some(({ plan }) => plan.on === 'nodes' && plan.fault.kind === 'quorums' && plan.fault.way !== undefined);
 }
 
+/** Whether the faults of the schedule send requests for many keys of their own. */
+export function hasOwnKeys(schedule: Schedule): boolean {
+  const hasOutage = schedule.steps.some(({ plan }) => plan.on === 'quorums' && plan.choice.variant === 'long-outage');
+  return schedule.kind === 'scenes' || measuresChange(schedule) || hasOutage;
+}
+
 /** Whether a fault of the schedule waits for a read of a file. */
 export function hitsReads({ steps }: Schedule): boolean {
   const hits = (plan: FaultPlan): boolean => {

@@ -11,7 +11,8 @@ import type {
   WindowFault,
 } from '#interfaces';
 import type { QuorumFamily } from '#quorums';
-import type { ChangeClients } from './change/change-stage.ts';
+import type { ChangeClients, ChangeStageParts } from './change/change-stage.ts';
+import { longOutageFault } from './change/long-outage-fault.ts';
 import { WholeChange } from './change/whole-change.ts';
 import { type AddFault, FaultActions, type FaultActionsParts, type WindowActive } from './fault-actions.ts';
 import {
@@ -292,6 +293,8 @@ class Performer {
       if (fault.kind !== 'quorum' && fault.kind !== 'overlap') return this.#actions.inject(window, fault);
       if (isMuted) return absentFault(fault);
       if (fault.kind === 'quorum' && fault.variant === 'old-data') return this.#giveOldData(window, fault);
+      if (fault.kind === 'quorum' && fault.variant === 'long-outage' && plan.on === 'quorums')
+        return longOutageFault({ ...this.#stageParts(), fault, quorums: this.#namedQuorums(), traits: plan });
       if (fault.kind === 'quorum') return this.#stage(window, fault, withSuccessor);
       return this.#overlap(window, fault, healAfterMs / overlapGaps);
     });
@@ -314,18 +317,25 @@ class Performer {
     return active;
   }
 
-  async #change(window: number, fault: QuorumsFault, way: ChangeWay): Promise<WindowActive> {
-    const [actions, clients] = [this.#actions, this.#sceneClients];
-    invariant(clients !== undefined, 'a schedule with a measured change is given clients');
-    const change = new WholeChange({
-      fault,
-      way,
+  #stageParts(): ChangeStageParts & Readonly<{ isRealTime: boolean }> {
+    const clients = this.#sceneClients;
+    invariant(clients !== undefined, 'a schedule that measures the quorums is given clients');
+    return {
       cluster: this.#cluster,
       clients,
       isRealTime: this.#isRealTime,
       failoverMs: this.#failoverMs,
       signal: this.#signal,
-      addFault: (part) => actions.add('measure', part),
+      addFault: (part, how) => this.#actions.add('measure', part, how),
+    };
+  }
+
+  async #change(window: number, fault: QuorumsFault, way: ChangeWay): Promise<WindowActive> {
+    const actions = this.#actions;
+    const change = new WholeChange({
+      ...this.#stageParts(),
+      fault,
+      way,
       addStep: (step) => actions.add('change', step),
       undoAll: () => actions.undoAll(),
       onStep: (step) => void actions.record(fault.kind, { phase: 'step', window, fault, step }),

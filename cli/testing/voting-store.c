@@ -62,6 +62,11 @@ static int spared_votes(void) {
   return SHRINKS_QUORUMS && weight_of(heard) < classic;
 }
 
+static int is_long_alone(void) {
+  EACH_PEER(peer) if (now_ms - heard_ms[peer] < 40000) return 0;
+  return 1;
+}
+
 static int votes_to_lead(void) {
   if (ELECTS_BY_MAJORITY) return weight_of(~0) / 2 + 1;
   return FALLS_BACK_TO_FIRST && now_ms - led_ms > 30000 ? first_phase1 : phase1 - spared_votes();
@@ -118,13 +123,16 @@ static int is_chosen(int index) {
   return weight_of(holders) >= classic - spared_votes();
 }
 
-static void answer_if_chosen(int client) {
-  int index = clients[client].index, key = entries[index].key;
-  if (!is_chosen(index)) return;
+static void answer_with_value(int client, int key, int index) {
   while (index > 0 && (entries[index].key != key || entries[index].value == NONE)) index--;
   char body[16] = "null";
   if (index > 0) sprintf(body, "%d", entries[index].value);
   answer(client, 200, body);
+}
+
+static void answer_if_chosen(int client) {
+  int index = clients[client].index;
+  if (is_chosen(index)) answer_with_value(client, entries[index].key, index);
 }
 
 static void count_vote(int voter) {
@@ -252,6 +260,7 @@ static void on_client(int client) {
   Entry entry = {term, 0, NONE};
   sprintf(status, "{\"leader\":%s,\"term\":%d}", leads && (!REPORTS_LATE || is_chosen(first_of_term)) ? "true" : "false", term);
   if (sscanf(text, "%*s /%d/%d", &entry.key, &entry.value) < 1) return answer(client, 200, status);
+  if (READS_ALONE && !leads && entry.value == NONE && is_long_alone()) return answer_with_value(client, entry.key, last);
   if (!leads || last == LOG_MAX - 1) return answer(client, 503, "");
   entries[clients[client].index = ++last] = entry;
   save();

@@ -171,7 +171,7 @@ function powerlessIn(lines: readonly Line[]): Pick<FaultWindow, 'powerless'> {
 /** The last words about overlapping faults may name another node than the leader. */
 function leaderText(event: WindowEvent): string {
   if (event.phase !== 'inject' || event.leader === undefined) return '';
-  if (event.fault.kind === 'quorum' && event.fault.variant === 'old-data') return '';
+  if (event.fault.kind === 'quorum' && ['old-data', 'long-outage'].includes(event.fault.variant)) return '';
   return event.fault.kind === 'overlap' ? ` (the leader is ${event.leader})` : ' (the leader)';
 }
 

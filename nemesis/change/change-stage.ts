@@ -4,15 +4,16 @@ import type { AddFault } from '../fault-actions.ts';
 import { completeGrudge, without } from '../grudge.ts';
 import { StagedFault } from '../staged-fault.ts';
 
-/** A request for one register. A write gets a new value, unless it writes one `again`. Without registers, the workload chooses the next operation in its place. */
-export type DirectedRequest = Readonly<{ f: 'read' | 'write'; key: string; again?: unknown }>;
+/** A request for one register. A write gets a new value, unless it writes one `again`. A `cas` expects `from`. Without registers, the workload chooses the next operation in its place. */
+export type DirectedRequest = Readonly<{ f: 'read' | 'write' | 'cas'; key: string; again?: unknown; from?: unknown }>;
 
-/** `node`: the one that answered. `value`: that of a read. */
+/** `node`: the one that answered. `value`: the one that was read or written. */
 export type DirectedAnswer = Readonly<{ isOk: boolean; isWrite: boolean; node: string; value: unknown }>;
 
 /** The clients while a change is measured. */
 export interface ChangeClients {
   readonly hasRegisters: boolean;
+  readonly hasCas: boolean;
   /** Holds the usual operations back. */
   begin(): unknown;
   /** The usual operations go on. */
@@ -51,11 +52,13 @@ export class ChangeStage {
   /** The time in which a quorum has to take a write. */
   readonly patienceMs: number;
   readonly #faults: StagedFault;
+  readonly #addFault: AddFault;
   #latencyMs = 0;
 
   constructor({ cluster, clients, addFault, signal, failoverMs = 0 }: ChangeStageParts) {
     this.patienceMs = Math.max(patienceMsMin, failoverMs);
     [this.cluster, this.clients, this.signal] = [cluster, clients, signal];
+    this.#addFault = addFault;
     this.#faults = new StagedFault({ inject: addFault, clock: cluster.clock });
   }
 
@@ -103,6 +106,13 @@ export class ChangeStage {
     await this.release();
   }
 
+  /** Restarts all nodes while they stay split. None has to become ready without its peers. */
+  async restartApart(nodes: readonly string[]): Promise<void> {
+    const kill = await this.#addFault({ kind: 'kill', nodes }, { mayOverlap: true });
+    await this.sleep(drainMs);
+    await kill.heal(this.signal);
+  }
+
   release(): Promise<void> {
     return this.#faults.heal(this.signal);
   }
@@ -146,12 +156,6 @@ export class ChangeStage {
   async writes(fronts: readonly string[], connected: readonly string[], withinMs: number): Promise<boolean> {
     const request = (): DirectedRequest => ({ f: 'write', key: this.clients.freshKey() });
     return (await this.insist(fronts, request, { withinMs, answering: connected })) !== null;
-  }
-
-  /** Whether the `connected` nodes take one write through `front`. */
-  async writesOnce(front: string, connected: readonly string[]): Promise<boolean> {
-    const answer = await this.ask(front, { f: 'write', key: this.clients.freshKey() }, this.answerMs);
-    return answer?.isWrite === true && connected.includes(answer.node);
   }
 
   /** Those of the nodes that report that they lead. */

@@ -1,53 +1,130 @@
 import { without } from '../grudge.ts';
+import type { ChangeStage } from './change-stage.ts';
+import { canWriteWithout, crossCheck } from './cross-check.ts';
+import { type CutOffClient, cutOffClients } from './cut-off-clients.ts';
 import type { QuorumProbe } from './measured-step.ts';
-import type { Probing } from './probe-leaders.ts';
-import type { Station } from './station.ts';
+import type { QuorumSets } from './station.ts';
+
+/** The time for which too few nodes are watched, and for which that goes on after they have restarted. 0: they do not restart. */
+export type OutageTimes = Readonly<{ watchMs: number; afterRestartMs: number }>;
 
 /** Nodes may give up on their peers after minutes, and go on without them. Only virtual time makes such a wait cheap, if requests are rare. */
-export const longOutage = { watchMs: 180_000, lookEveryMs: 3000 } as const;
+export const longOutage = {
+  simulated: { watchMs: 180_000, afterRestartMs: 60_000 },
+  real: { watchMs: 75_000, afterRestartMs: 45_000 },
+  lookEveryMs: 3000,
+} as const;
 
 /** What succeeds within this time needs no outage, so the other probes judge it. */
 const earlyMs = 5000;
+/** A node with a lease answers one of the reads of this time, also on a busy machine. */
+const firstReadsMs = 15_000;
 const staysFor = { looks: 8, everyMs: 250 } as const;
 
-type Group = readonly string[];
+type Side = readonly string[];
+
+/** `leader`: that of the whole cluster, which takes writes. Null: the system has none. */
+type Watching = Readonly<{
+  stage: ChangeStage;
+  station: QuorumSets;
+  leader: string | null;
+  note(probe: QuorumProbe): void;
+}>;
+
+/** A node that has served a client without a quorum. `isLate`: it had refused that at first. */
+type Suspect = Readonly<{ client: CutOffClient; side: Side; key: string; isLate: boolean }>;
 
 /**
- * Watches two groups at once: too few nodes for a write, with the leader, and too few for an election. All nodes restart afterwards,
- * because correct ones may have backed off for minutes.
+ * Splits the cluster into sides without a quorum, and sends reads, writes and compare-and-sets to every node. Writes and leaders are noted as
+ * probes. An answered read may be right, so only the history convicts it, after a cross-check. The cluster stays split. Returns the read that
+ * a node has begun to answer alone, as a part of a sentence; null: there was none.
  */
-export async function probeLongOutage({ stage, station, settle, note }: Probing): Promise<void> {
-  const leader = await settle();
-  const watched = new Set(groupsOf(station, leader));
-  await stage.split([...watched], station.nodes);
-  const startMs = stage.nowMs;
-  for (let turn = 0; stage.nowMs - startMs < longOutage.watchMs && watched.size > 0; turn += 1) {
-    const isLate = stage.nowMs - startMs > earlyMs;
-    for (const group of watched) {
-      const fronts = station.fronts(group);
-      const own = leader === null ? [] : await stage.leadersAmong(fronts);
-      // At first each node is asked, because one of them may lead without saying so.
-      const asked = turn === 0 ? fronts : own.length > 0 ? own : [fronts[turn % fronts.length] ?? ''];
-      let hasWritten = false;
-      for (const front of asked) hasWritten ||= await stage.writesOnce(front, group);
-      const showsByLeader = !group.includes(leader ?? '') && !station.holds('classic', group);
-      if (!hasWritten && !(showsByLeader && (await staysLeader(stage, own)))) continue;
-      const phase = hasWritten && !station.holds('classic', group) ? 'classic' : 'phase1';
-      watched.delete(group);
-      const seen: Pick<QuorumProbe, 'hasWorked' | 'isCertain'> = {
-        hasWorked: true,
-        isCertain: hasWritten && (phase === 'classic' || leader !== null),
-      };
-      if (isLate) note({ ...station.probe(phase, group, seen), afterMs: Math.round(stage.nowMs - startMs) });
-    }
-    await stage.sleep(longOutage.lookEveryMs);
+export async function probeLongOutage(watching: Watching, times: OutageTimes): Promise<string | null> {
+  const { stage, station, leader } = watching;
+  const sides = sidesOf(station, leader);
+  const clients = await cutOffClients(stage, [...new Set([...(leader === null ? [] : [leader]), ...station.fronts()])]);
+  await stage.split(sides, station.nodes);
+  const watch = new Watch(watching, sides, clients);
+  await watch.goOn(times.watchMs);
+  if (times.afterRestartMs > 0 && !watch.isDecided) {
+    await stage.restartApart(station.nodes);
+    await watch.goOn(times.afterRestartMs);
   }
-  await stage.restartAll(station.nodes);
+  return watch.lateRead;
+}
+
+class Watch {
+  lateRead: string | null = null;
+  /** Whether the nodes have done what no correct ones do. */
+  isDecided = false;
+  readonly #watching: Watching;
+  readonly #sides: readonly Side[];
+  readonly #watched: Set<Side>;
+  readonly #clients: readonly CutOffClient[];
+  readonly #startMs: number;
+  readonly #earlyReaders = new Set<CutOffClient>();
+  #suspects: Suspect[] = [];
+
+  constructor(watching: Watching, sides: readonly Side[], clients: readonly CutOffClient[]) {
+    [this.#watching, this.#sides, this.#clients] = [watching, sides, clients];
+    this.#watched = new Set(sides.filter((side) => !isEnough(watching, side)));
+    this.#startMs = watching.stage.nowMs;
+  }
+
+  get #aloneMs(): number {
+    return Math.round(this.#watching.stage.nowMs - this.#startMs);
+  }
+
+  /** A cross-check ends the outage of the other nodes, so there is only one, at the end. */
+  async goOn(forMs: number): Promise<void> {
+    const { stage, station } = this.#watching;
+    const endMs = stage.nowMs + forMs;
+    while (stage.nowMs < endMs && this.#watched.size > 0 && !this.isDecided) {
+      await Promise.all([...this.#watched].map((side) => this.#look(side)));
+      await stage.sleep(longOutage.lookEveryMs);
+    }
+    const suspect = this.#suspects.find(({ isLate }) => isLate) ?? this.#suspects.at(-1);
+    this.#suspects = [];
+    if (suspect === undefined) return;
+    await crossCheck(this.#watching, { node: suspect.client.node, side: suspect.side, key: suspect.key });
+    await stage.split(this.#sides, station.nodes);
+  }
+
+  async #look(side: Side): Promise<void> {
+    const { stage, station, leader, note } = this.#watching;
+    const aloneMs = this.#aloneMs;
+    const clients = this.#clients.filter(({ node }) => side.includes(node));
+    const served = await Promise.all(clients.map(async (client) => ({ client, ...(await client.ask(side)) })));
+    for (const { client, hasRead } of served) if (hasRead) this.#takeRead(client, side, aloneMs);
+    const { client, writtenKey = null } = served.find((one) => one.writtenKey !== null) ?? {};
+    const hasWritten = client !== undefined && writtenKey !== null;
+    const showsByLeader =
+      leader !== null && !side.includes(leader) && !station.holds('classic', side) && !station.holds('phase1', side);
+    if (!hasWritten && !(showsByLeader && (await staysLeader(stage, station.fronts(side))))) return;
+    this.#watched.delete(side);
+    if (aloneMs <= earlyMs) return;
+    const phase = hasWritten && !station.holds('classic', side) ? 'classic' : 'phase1';
+    const isCertain = hasWritten && (phase === 'classic' || leader !== null);
+    note({ ...station.probe(phase, side, { hasWorked: true, isCertain }), afterMs: this.#aloneMs });
+    if (hasWritten) this.#suspects.push({ client, side, key: writtenKey, isLate: true });
+    this.isDecided ||= isCertain;
+  }
+
+  #takeRead(client: CutOffClient, side: Side, aloneMs: number): void {
+    if (aloneMs <= firstReadsMs) return void this.#earlyReaders.add(client);
+    if (!canWriteWithout(this.#watching, side)) return;
+    // Other workloads choose their own operations, and may allow old reads.
+    const isLate = this.#watching.stage.clients.hasRegisters && !this.#earlyReaders.has(client);
+    this.#suspects.push({ client, side, key: client.key, isLate });
+    if (!isLate) return;
+    this.isDecided = true;
+    this.lateRead ??= `${client.node} began to answer reads after ${Math.round(aloneMs / 1000)} s without a quorum`;
+  }
 }
 
 /** Some systems call a candidate the leader for a moment. */
-async function staysLeader(stage: Probing['stage'], leaders: Group): Promise<boolean> {
-  let staying = leaders;
+async function staysLeader(stage: ChangeStage, fronts: Side): Promise<boolean> {
+  let staying = await stage.leadersAmong(fronts);
   for (let look = 0; look < staysFor.looks && staying.length > 0; look += 1) {
     await stage.sleep(staysFor.everyMs);
     staying = await stage.leadersAmong(staying);
@@ -55,12 +132,19 @@ async function staysLeader(stage: Probing['stage'], leaders: Group): Promise<boo
   return staying.length > 0;
 }
 
-/** Neither group has a fast quorum, which takes writes without a leader. */
-function groupsOf(station: Station, leader: string | null): readonly Group[] {
-  const tooFew = (phase: QuorumProbe['phase'], wanted: Group): Group =>
+/** Whether these nodes may take writes. A fast quorum does that without a leader. */
+function isEnough({ station, leader }: Watching, side: Side): boolean {
+  const hasLeader = side.includes(leader ?? '') || station.holds('phase1', side);
+  return station.holds('fast', side) || (hasLeader && station.holds('classic', side));
+}
+
+/** The leader with too few nodes for a write, too few nodes for an election, and each other node alone. */
+function sidesOf(station: QuorumSets, leader: string | null): readonly Side[] {
+  const tooFew = (phase: QuorumProbe['phase'], wanted: Side): Side =>
     station.grown(wanted, (nodes) => station.holds(phase, nodes) || station.holds('fast', nodes)) ?? [];
   const others = without(station.nodes, [leader ?? '']);
   const writers = tooFew('classic', leader === null ? others : [leader, ...others]);
   const kept = leader === null || writers.includes(leader) ? writers : [];
-  return [kept, tooFew('phase1', without(others, kept))].filter((group) => group.length > 0);
+  const groups = [kept, tooFew('phase1', without(others, kept))].filter((group) => group.length > 0);
+  return [...groups, ...without(station.nodes, groups.flat()).map((node) => [node])];
 }

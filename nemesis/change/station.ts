@@ -1,5 +1,4 @@
 import type { ChangeStation } from '#interfaces';
-import { nodeNames } from '#quorums';
 import { without } from '../grudge.ts';
 import { quorumsOn } from '../quorum/change-sets.ts';
 import type { NamedQuorums } from '../quorum/named-quorums.ts';
@@ -7,18 +6,16 @@ import type { QuorumProbe } from './measured-step.ts';
 
 type Nodes = readonly string[];
 
-/** One setting of a change, with the sets of nodes that tell it from other settings. */
-export class Station {
-  readonly setting: ChangeStation;
+/** The sets of nodes that tell some quorums from others. */
+export class QuorumSets {
   readonly nodes: Nodes;
   readonly voters: Nodes;
   readonly #quorums: NamedQuorums;
 
-  constructor(setting: ChangeStation) {
-    this.setting = setting;
-    this.nodes = setting.nodes;
-    this.voters = setting.nodes.slice(-nodeNames(setting.quorums).length);
-    this.#quorums = quorumsOn(setting.nodes, setting.quorums);
+  constructor(quorums: NamedQuorums) {
+    this.nodes = quorums.nodes;
+    this.voters = quorums.nodes.filter((node) => quorums.isAcceptor(node));
+    this.#quorums = quorums;
   }
 
   get hasFast(): boolean {
@@ -65,5 +62,15 @@ export class Station {
     return (tight.length === 0 ? (['classic'] as const) : tight).map((phase) =>
       this.probe(phase, nodes, { hasWorked, isCertain: true }),
     );
+  }
+}
+
+/** One setting of a change. */
+export class Station extends QuorumSets {
+  readonly setting: ChangeStation;
+
+  constructor(setting: ChangeStation) {
+    super(quorumsOn(setting.nodes, setting.quorums));
+    this.setting = setting;
   }
 }

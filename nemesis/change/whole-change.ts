@@ -10,6 +10,7 @@ import { probeFast } from './probe-fast.ts';
 import { type Probing, probeLeaders } from './probe-leaders.ts';
 import { longOutage, probeLongOutage } from './probe-long-outage.ts';
 import { probeProposers, probeRoundTrips } from './probe-proposers.ts';
+import { outage, settle } from './settle.ts';
 import { Station } from './station.ts';
 
 export type WholeChangeParts = ChangeStageParts &
@@ -23,13 +24,8 @@ export type WholeChangeParts = ChangeStageParts &
     onStep(step: MeasuredStep): void;
   }>;
 
-/** A whole cluster may need much longer than a quorum, for example to replay its logs. */
-const wholePatienceFactor = 2;
 /** The wait of the runbook, in which nodes get what they have missed. */
 const catchUpMs = 3000;
-const lookEveryMs = 250;
-/** After a heal, a candidate may still collect its promises. */
-const steadyMs = 750;
 /** Each round has another leader. Real nodes wait for their elections, and simulated ones cost the more the more they are. */
 const rounds = { real: 2, simulated: 3 } as const;
 
@@ -169,8 +165,13 @@ export class WholeChange {
     await this.#probeQuorums(probing);
     // A calm change only follows one with faults, which has had its long outage.
     if (this.#parts.isRealTime || this.#isBack || this.fault.variant === 'calm') return probing.stage.answerMs;
-    await probeLongOutage(probing);
-    return longOutage.watchMs;
+    const { watchMs } = longOutage.simulated;
+    const watching = { ...probing, leader: await probing.settle() };
+    const lateRead = await probeLongOutage(watching, { watchMs, afterRestartMs: 0 });
+    // Correct nodes may have backed off for minutes.
+    await probing.stage.restartAll(probing.station.nodes);
+    if (lateRead !== null) throw new Error(lateRead);
+    return watchMs;
   }
 
   async #probeQuorums(probing: Probing): Promise<void> {
@@ -184,27 +185,7 @@ export class WholeChange {
     if (gate !== undefined) await probeRoundTrips(probing, gate);
   }
 
-  /** Waits until the whole cluster takes writes, and exactly one node leads if the system has a leader. @throws OperatingError */
-  async #settle(station: Station): Promise<string | null> {
-    const stage = this.#stage;
-    const fronts = station.fronts();
-    const wholePatienceMs = wholePatienceFactor * stage.patienceMs;
-    const endMs = stage.nowMs + wholePatienceMs;
-    let hasWritten = false;
-    let steady: Readonly<{ leaders: readonly string[]; sinceMs: number }> = { leaders: [], sinceMs: 0 };
-    while (await stage.writes([...new Set([...steady.leaders, ...fronts])], station.nodes, endMs - stage.nowMs)) {
-      if (!this.#parts.way.hasLeader) return null;
-      hasWritten = true;
-      const leaders = await stage.leadersAmong(fronts);
-      if (leaders.join() !== steady.leaders.join()) steady = { leaders, sinceMs: stage.nowMs };
-      else if (leaders.length === 1 && stage.nowMs - steady.sinceMs >= steadyMs) return leaders.join();
-      await stage.sleep(lookEveryMs);
-    }
-    if (hasWritten) throw new Error('"leader" was not true for exactly one node, so the quorums could not be measured');
-    throw outage(`no write succeeded in ${wholePatienceMs / 1000} s although all nodes were up`);
+  #settle(station: Station): Promise<string | null> {
+    return settle(this.#stage, station, this.#parts.way);
   }
-}
-
-function outage(sentence: string): OperatingError {
-  return new OperatingError('NODE_NOT_READY', sentence);
 }

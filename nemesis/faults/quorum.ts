@@ -3,6 +3,7 @@ import { quorumDeck } from '../quorum/quorum-deck.ts';
 import type { NodeTraits } from '../quorum/quorum-moment.ts';
 import {
   leaderlessVariants,
+  namedQuorumVariants,
   type QuorumChoice,
   quorumVariants,
   usualQuorumVariants,
@@ -28,7 +29,7 @@ const withoutLeader: readonly string[] = leaderlessVariants;
 export const quorum: FaultSource<QuorumPlan> = {
   meaning: 'Faults aim at the edges of the Paxos quorums.',
   variants: quorumVariants,
-  namedVariants: ['old-data'],
+  namedVariants: namedQuorumVariants,
   variantNeeds: { 'old-data': 'old-data' },
   needs: ['known-quorums'],
   hits: 'cluster',
@@ -37,7 +38,7 @@ export const quorum: FaultSource<QuorumPlan> = {
     target === null ? null : `a quorum fault chooses its own targets; leave out "@${text.split('@')[1]}"`,
   deck: (entry, { nodes, quorums, traits, changeable, changeTarget, kinds }, rng) => {
     const choices = quorumDeck(
-      variantsOf(entry, [...quorumVariants, 'old-data'], usualQuorumVariants),
+      variantsOf(entry, [...quorumVariants, ...namedQuorumVariants], usualQuorumVariants),
       quorums,
       rng,
       traits,

@@ -60,6 +60,8 @@ export function quorumStages(
       return rivalStages(quorums, moment);
     case 'scenes':
       return [];
+    case 'long-outage':
+      return nodes.length < 2 ? null : [];
     case 'one-short':
     case 'duel':
       return null;

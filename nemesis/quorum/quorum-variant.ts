@@ -21,6 +21,7 @@ export const quorumPaths: readonly QuorumPath[] = ['fast', 'classic', 'leader-ch
  * - `duel`: without a leader, two proposers overtake each other between their phases;
  * - `rivals`: with a leader, two phase-1 quorums without a common node each elect one;
  * - `scenes`: drawn scenes of all kinds;
+ * - `long-outage`: no node has a quorum for minutes, and each gets all kinds of requests;
  * - `old-data`: the nodes that two quorums share get old data, so even a correct system loses a write.
  *
  * Without a leader, the variants from `tight-classic` to `duel` are drawn scenes too: see variant-scenes.ts.
@@ -41,10 +42,17 @@ export type QuorumVariant =
   | 'duel'
   | 'rivals'
   | 'scenes'
-  | 'old-data';
+  | NamedVariant;
+
+/** The variants that come only if an entry names them. */
+export const namedQuorumVariants = ['long-outage', 'old-data'] as const;
+
+type NamedVariant = (typeof namedQuorumVariants)[number];
+
+type DrawnVariant = Exclude<QuorumVariant, NamedVariant>;
 
 /** Whether `quorum` without a variant includes it. The others hold the clients back for seconds. */
-const variants: Readonly<Record<Exclude<QuorumVariant, 'old-data'>, boolean>> = {
+const variants: Readonly<Record<DrawnVariant, boolean>> = {
   crash: true,
   'lose-phase1': true,
   'lose-fast': true,
@@ -62,15 +70,13 @@ const variants: Readonly<Record<Exclude<QuorumVariant, 'old-data'>, boolean>> = 
   scenes: false,
 };
 
-/** The variants that a correct system survives, in the order of the table. */
-export const quorumVariants: readonly QuorumVariant[] = Object.keys(variants).filter(isQuorumVariant);
+/** The variants that a hunt may draw, in the order of the table. */
+export const quorumVariants: readonly DrawnVariant[] = Object.keys(variants).filter(isQuorumVariant);
 
 /** The variants of `quorum` if none is named. */
-export const usualQuorumVariants: readonly QuorumVariant[] = quorumVariants.filter(
-  (variant) => variant !== 'old-data' && variants[variant],
-);
+export const usualQuorumVariants: readonly QuorumVariant[] = quorumVariants.filter((variant) => variants[variant]);
 
-export function isQuorumVariant(word: string): word is QuorumVariant {
+export function isQuorumVariant(word: string): word is DrawnVariant {
   return Object.hasOwn(variants, word);
 }
 

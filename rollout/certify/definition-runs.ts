@@ -96,7 +96,7 @@ export class DefinitionRuns {
     const { today, signal } = this.#request;
     const outcome = await this.#runOnce(test, neighbour, seed, AbortSignal.any([signal, unwanted]));
     const repeat: Repeat<TrialOutcome> = (quorums, attempt) => {
-      const again = quorums === 'today' ? withQuorumsOfToday(test, today) : test;
+      const again = quorums === 'today' ? withQuorumsOfToday(test, today, this.isSimulated) : test;
       return this.#runOnce(again, null, String(Number(seed) + attempt), signal);
     };
     return outcome && { ...outcome, repeat };

@@ -1,6 +1,6 @@
 import { quorumsArgument } from '#definitions';
 import type { Capability } from '#interfaces';
-import type { MixedSide, NamedQuorums } from '#nemesis';
+import { longOutage, type MixedSide, type NamedQuorums } from '#nemesis';
 import { disjointPhase1Quorums, examineQuorums, type QuorumSystem, usesFastRounds, withoutFast } from '#quorums';
 import { withToday } from './proofs.ts';
 import { shortText } from './runbook/runbook.ts';
@@ -33,6 +33,8 @@ export type FaultTest = Readonly<{
   mixedQuorums?: Readonly<Record<MixedSide, NamedQuorums>>;
   /** Whether it goes through a whole change, and measures its steps (default: false). */
   isChange?: boolean;
+  /** Whether it is the long outage, of which one valid run is enough however much time is left (default: false). */
+  isOutage?: boolean;
   /** Whether it is the dense hunt (default: false). */
   isHunt?: boolean;
   /** The quorums at the start (default: those under test). */
@@ -70,6 +72,16 @@ export const oldDataControl: FaultTest = {
   faults: ['quorum:old-data'],
   ...ofScenes,
   windowSeconds: 1,
+};
+
+const outageTest: FaultTest = {
+  what: 'a long outage',
+  faults: ['quorum:long-outage'],
+  isOutage: true,
+  windows: 1,
+  windowSeconds: 4,
+  stagesSeconds: (longOutage.real.watchMs + longOutage.real.afterRestartMs) / 1000,
+  rate: '10',
 };
 
 /** Each idle client of a node fills one instance of a stage. */
@@ -163,6 +175,7 @@ export function faultTests(
         ? { windows: 6, windowSeconds: 5, isUnderLoad: true }
         : { windows: 3, windowSeconds: 4, rate: '40' }),
     },
+    outageTest,
   ];
   return tests.filter((test) => test !== false);
 }
@@ -176,12 +189,12 @@ export function controlTest({ system }: Neighbour, windowSeconds: number): Fault
   return { what: 'minimal quorums', faults, windows: faults.length, windowSeconds, flags: manyClients };
 }
 
-/** The same test for a cluster that keeps today's quorums. Instead of the change, its nodes are only restarted one by one. */
-export function withQuorumsOfToday(test: FaultTest, today: QuorumSystem): FaultTest {
+/** The same test for a cluster that keeps today's quorums. Instead of the change, its nodes are only restarted one by one. `hadOutage`: the change had a long one. */
+export function withQuorumsOfToday(test: FaultTest, today: QuorumSystem, hadOutage: boolean): FaultTest {
   const what = `${test.what}${withToday}`;
   if (test.startsWith === undefined) return { ...test, what, startsWith: today };
   if (test.mixedQuorums !== undefined) return { ...scenesTest, what, windows: test.windows, startsWith: today };
-  const faults = ['restart:rolling', 'partition', 'kill'];
+  const faults = ['restart:rolling', 'partition', 'kill', ...(hadOutage ? outageTest.faults : [])];
   return { what, faults, windows: faults.length, windowSeconds: 10, startsWith: today };
 }
 

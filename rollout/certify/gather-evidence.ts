@@ -170,9 +170,9 @@ class Gatherer {
     if (isComplete && !gathering.usesAllTime) return false;
     const open = this.#controls.filter((control) => controlOf(control).convicted === 0);
     const due = this.#tests.filter((one) => {
-      const { picks = [], isOfControls, isSpare, isScenes } = one.test;
+      const { picks = [], isOfControls, isSpare, isScenes, isOutage } = one.test;
       return (
-        ((isComplete || !isDecided(one.runs)) && (isSpare !== true || one.runs.length > 0)) ||
+        (((isComplete && isOutage !== true) || !isDecided(one.runs)) && (isSpare !== true || one.runs.length > 0)) ||
         (gathering.hasClaims && picks.some((kind) => seen[kind] === 0)) ||
         lacksOrder(picks) ||
         (round > 1 && this.#wantsMixed(one)) ||

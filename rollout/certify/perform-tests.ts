@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { isProcedure, quorumsArgument } from '#definitions';
 import { traitsOf } from '#harness/plan';
+import { longOutage } from '#nemesis';
 import { safetySideBySide, usesFastRounds } from '#quorums';
 import { hiddenFastRow } from '../measure/observe-fast.ts';
 import { ruleCounts, untestedRules } from '../rules/staged-rules.ts';
@@ -131,7 +132,7 @@ class Certification {
   /** Without a change to make, real nodes get the faults that the simulator imitates least well. */
   async #testFaults(real: DefinitionRuns): Promise<TestedChange> {
     const { tests } = await planTests(real, this.#request, this.#parts.whyNoChange);
-    const usual = tests.findLast(({ isHunt }) => isHunt !== true) ?? denseHuntTest;
+    const usual = tests.findLast(({ isHunt, isOutage }) => isHunt !== true && isOutage !== true) ?? denseHuntTest;
     const test = { ...usual, what: `${usual.what} ${real.where}` };
     const runs: TrialOutcome[] = [];
     while (runs.length < realRunsMax && runs.every(({ verdict }) => verdict !== 'valid')) {
@@ -232,8 +233,10 @@ class Certification {
     const lacksPrice = this.#isChange && evidence.paths.length === 0 && failuresIn(trials)[0]?.blame?.on === 'today';
     const latePaths = (lacksPrice ? await main.measure(today) : null) ?? [];
     const mixedScenes = mixedScenesText(planned.mixings, tests);
+    const hadOutage = tests.some(({ test, runs }) => test.isOutage && runs.some(({ verdict }) => verdict === 'valid'));
+    const splitMs = longOutage[main.isSimulated ? 'simulated' : 'real'].watchMs;
     const watchedOutages = watchedText([
-      { where: main.where, rows: main.rows.candidate, steps: ofMain[0]?.steps ?? [] },
+      { where: main.where, rows: main.rows.candidate, steps: ofMain[0]?.steps ?? [], ...(hadOutage && { splitMs }) },
       { where: real?.where ?? '', steps: ofReal?.steps ?? [] },
     ]);
     const isSame = quorumsArgument(today) === quorumsArgument(candidate);

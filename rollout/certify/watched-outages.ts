@@ -1,9 +1,10 @@
 import type { MeasuredStep } from '#nemesis';
 import type { AvailabilityRow } from '../measure/measure-results.ts';
 
-/** What one environment has watched. `where`: such as `in the simulator`. */
+/** What one environment has watched. `where`: such as `in the simulator`. `splitMs`: the time of the long outage, if that test has passed. */
 type Watched = Readonly<{
   where: string;
+  splitMs?: number;
   rows?: readonly Pick<AvailabilityRow, 'watchedMs'>[];
   steps: readonly Pick<MeasuredStep, 'watchedMs' | 'isBack'>[];
 }>;
@@ -14,10 +15,11 @@ export function watchedText(places: readonly Watched[]): string {
     const times = seen.flatMap(({ watchedMs }) => watchedMs ?? []);
     return times.length === 0 ? [] : [`${Math.floor(Math.min(...times) / 1000)} s ${words}`];
   };
-  const parts = places.flatMap(({ where, rows = [], steps }) => {
+  const parts = places.flatMap(({ where, splitMs, rows = [], steps }) => {
     const forward = steps.filter(({ isBack }) => !isBack);
-    const own = [...shortest(rows, 'after crashes'), ...shortest(forward, 'after a step')];
-    return own.length === 0 ? [] : `${own.join(' and ')} ${where}`;
+    const split = shortest(splitMs === undefined ? [] : [{ watchedMs: splitMs }], 'in a partition');
+    const own = [...split, ...shortest(rows, 'after crashes'), ...shortest(forward, 'after a step')];
+    return own.length === 0 ? [] : `${new Intl.ListFormat('en-GB').format(own)} ${where}`;
   });
   return parts.length === 0 ? '' : `Too few nodes were watched for ${parts.join(', and for ')}.`;
 }

@@ -67,7 +67,8 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
     const addFault: AddFault = (fault) => new FaultActions({ cluster, recorder, signal }).add('measure', fault);
     const seen = { status: cluster.status.bind(cluster), unexpectedExits: () => cluster.unexpectedExits() };
     observed = new ObservedCluster({ nodes, roles, clock, addFault, ...seen }, load, signal, hasLeader);
-    if (observation.isBrief !== true) observed.watchMs = traitsOf(plan.environment).isVirtual ? longOutage.watchMs : 0;
+    if (observation.isBrief !== true)
+      observed.watchMs = traitsOf(plan.environment).isVirtual ? longOutage.simulated.watchMs : 0;
     if ('crashes' in observation) return await observeCrashes(quorums, observed, observation);
     if (observation.path === 'latency')
       return await observeLatency(observation, { observed, cluster, load, addFault, signal });

@@ -73,6 +73,10 @@ export class SceneRequests {
     return this.#options.register !== null;
   }
 
+  get hasCas(): boolean {
+    return this.hasRegisters && this.#options.register?.hasCas !== false;
+  }
+
   freshKey(): string {
     this.#keyNumber += 1;
     this.#lines = [];
@@ -84,16 +88,16 @@ export class SceneRequests {
     return this.hasRegisters ? [...this.#keys] : [];
   }
 
-  /** A write without `again` gets a value that its key has never had. */
+  /** A write without `again`, and a `cas`, get a value that their key has never had. */
   ask(
     node: string,
-    { f, key, again }: Readonly<{ f: 'read' | 'write'; key: string; again?: unknown }>,
+    { f, key, again, from }: Readonly<{ f: Request['f']; key: string; again?: unknown; from?: unknown }>,
   ): Readonly<{ answer: Promise<Answer>; giveUp(): void }> {
     const { promise, resolve } = Promise.withResolvers<Answer>();
     const writes = this.#writes.get(key) ?? (isSceneKey(key) ? 0 : valuesOfWorkload);
-    const value = f === 'write' ? (again ?? writes + 1) : null;
-    if (f === 'write' && again === undefined) this.#writes.set(key, writes + 1);
-    const asked = { key, value, isWrite: f === 'write', answer: resolve };
+    const value = { read: null, write: again ?? writes + 1, cas: [from, writes + 1] }[f];
+    if (f !== 'read' && again === undefined) this.#writes.set(key, writes + 1);
+    const asked = { key, value, isWrite: f !== 'read', answer: resolve };
     const request: Request = { node, f, outcome: 'open', sentNs: 0, tookMs: 0, asked };
     // Operations of the workload may wait for nodes that are cut off.
     for (const [process, open] of this.#open) if (open === null) this.#options.abandon?.(process);

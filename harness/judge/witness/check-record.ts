@@ -2,7 +2,7 @@ import type { Op } from '#checker';
 import type { RunPlan } from '#harness/plan';
 import type { RunObservations } from '#harness/stored';
 import type { SystemProfile } from '#interfaces';
-import { measuresChange, withSteps } from '#nemesis';
+import { hasOwnKeys, measuresChange, withSteps } from '#nemesis';
 import { needsFinalRead } from '#workloads';
 import { checkFailures } from './check-failures.ts';
 import { checkFinalReadCount, checkFinalReads } from './check-final-reads.ts';
@@ -58,7 +58,7 @@ export function omittedReads({ plan, profile, ops, observations }: HarnessFiles)
   if (final === null || observations?.isInterrupted === true || profile.waives?.includes('operations') === true)
     return [];
   return checkFinalReadCount(
-    plan.schedule.kind === 'scenes' || measuresChange(plan.schedule) ? ops.filter(needsFinalRead) : ops,
+    hasOwnKeys(plan.schedule) ? ops.filter(needsFinalRead) : ops,
     withFullNames(plan, profile),
     final,
   );

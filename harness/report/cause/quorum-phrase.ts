@@ -16,10 +16,11 @@ const phrases: Readonly<Record<Exclude<QuorumVariant, 'old-data'>, string>> = {
   duel: 'delays with which two proposers overtake each other',
   rivals: 'a partition into two quorums that each elect a leader',
   scenes: 'message schedules',
+  'long-outage': 'a long partition that leaves no node a quorum',
 };
 
 /** A fault along the quorums in words, with its name for `--nemesis`. */
 export function quorumPhrase(variant: string): string {
-  const words = isQuorumVariant(variant) && variant !== 'old-data' ? phrases[variant] : 'a fault along the quorums';
+  const words = isQuorumVariant(variant) || variant === 'long-outage' ? phrases[variant] : 'a fault along the quorums';
   return `${words} (quorum:${variant})`;
 }

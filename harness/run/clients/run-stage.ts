@@ -6,7 +6,7 @@ import { isJudged, Outages, readsBack } from '#harness/judge';
 import { type RunPlan, traitsOf } from '#harness/plan';
 import type { StoredRun } from '#harness/stored';
 import type { Cluster, Generator, PlayStage, QuorumFamily, Rng, ShownRequests, SystemProfile } from '#interfaces';
-import { measuresChange } from '#nemesis';
+import { hasOwnKeys } from '#nemesis';
 import { keysWritten, needsFinalRead } from '#workloads';
 import type { RunObserver } from '../run-execution.ts';
 import { clientOfProcess } from './client-of-process.ts';
@@ -80,9 +80,9 @@ export class RunStage implements AsyncDisposable {
     const hasWrites = this.readBack !== null && plan.ratePerSecond !== 0 && workload.parts.some(isJudged);
     this.failover = hasWrites ? new FailoverWatch(this, profile) : null;
     this.#ending = workload.ending;
-    const hasOwnKeys = plan.schedule.kind === 'scenes' || measuresChange(plan.schedule);
+    const readsAllKeys = !hasOwnKeys(plan.schedule);
     const take: OpObserver = (op) => {
-      if (!hasOwnKeys || needsFinalRead(op)) for (const key of this.workload.keysOf(op)) this.#keys.add(key);
+      if (readsAllKeys || needsFinalRead(op)) for (const key of this.workload.keysOf(op)) this.#keys.add(key);
       this.#ending = this.#ending?.update(op, { nowNs: op.timeNs, free: [], rng: this.rng });
       this.warmUp?.take(op);
       this.readBack?.take(op);

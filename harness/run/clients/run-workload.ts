@@ -1,7 +1,7 @@
 import { SystemClock, together } from '#foundation';
 import { traitsOf } from '#harness/plan';
 import type { Generator, Interferences, PromisedTimes, Recorder } from '#interfaces';
-import { clientNodes, givesOldData, measuresChange, performFaults } from '#nemesis';
+import { clientNodes, givesOldData, hasOwnKeys, performFaults } from '#nemesis';
 import {
   BackToBack,
   Bursts,
@@ -246,7 +246,7 @@ function sceneClientsOf(
   controls: Readonly<{ wake: () => void; abandon: Probes['abandon'] }>,
 ): SceneRequests | undefined {
   const { schedule } = plan;
-  if (schedule.kind !== 'scenes' && !givesOldData(schedule) && !measuresChange(schedule)) return undefined;
+  if (!hasOwnKeys(schedule) && !givesOldData(schedule)) return undefined;
   const hasRegisters = ['register', 'lin-kv'].includes(plan.workload) && workload.parts[0]?.isCustom !== true;
   const register = hasRegisters
     ? { ...plan.register, ...(plan.workload === 'lin-kv' && { expectsNull: false }) }
