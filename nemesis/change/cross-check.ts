@@ -8,8 +8,11 @@ type Split = Readonly<{ stage: ChangeStage; station: QuorumSets; leader: string 
 /** `node` has served a request for `key`, while it could reach only `side`. */
 type Served = Readonly<{ node: string; side: readonly string[]; key: string }>;
 
-/** Without registers, the workload chooses the operations. So many turns include reads and writes of the same data. */
-const drawnTurns = 10;
+/**
+ * A write that has timed out may have reached the node, and excuses one read. Without registers, the workload chooses the operations, and so
+ * many turns include reads and writes of the same data.
+ */
+const turnsMax = { registers: 3, drawn: 10 } as const;
 const readsMs = 3000;
 
 /**
@@ -28,7 +31,11 @@ export async function crossCheck(split: Split, { node, side, key }: Served): Pro
       return (await stage.insist(station.fronts(others), () => ({ f, key }), patience)) !== null;
     };
     let turns = 0;
-    while (turns < (stage.clients.hasRegisters ? 1 : drawnTurns) && (await serve('read')) && (await serve('write'))) {
+    while (
+      turns < turnsMax[stage.clients.hasRegisters ? 'registers' : 'drawn'] &&
+      (await serve('read')) &&
+      (await serve('write'))
+    ) {
       await stage.insist([node], () => ({ f: 'read', key }), { withinMs: readsMs, answering: apart });
       turns += 1;
     }

@@ -36,6 +36,8 @@ export type EvidenceRules = Readonly<{
   mixings: readonly Mixing[];
   /** Why the steps of a procedure cannot be performed, with the remedy. Absent: they can, or the change has no procedure. */
   whyNoProcedure?: string | undefined;
+  /** Whether the user has ended the tests, so that more time is no remedy (default: false). */
+  isInterrupted?: boolean;
 }>;
 
 /**
@@ -72,6 +74,10 @@ const moreTime = 'give a longer --time-limit';
 const stateModel =
   'If your nodes always count a majority, add "quorumModel: { settable: weights }" or "members" to the definition';
 
+function noTimeTo(deed: string, { isInterrupted = false }: EvidenceRules): string {
+  return isInterrupted ? notReached : `there was no time to ${deed}; ${moreTime}`;
+}
+
 /** Everything that `NO OBJECTION FOUND` needs, and what the tests have shown of it. Pure. */
 export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
   const { tests, controls, paths } = evidence;
@@ -81,14 +87,16 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
   const fragile = contradicted.filter(({ isFragile }) => isFragile === true);
   // Later steps are left out on purpose then, and more time would not bring them.
   const isCutShort = !hasLeaderChange || contradicted.length > 0;
-  const unlessCutShort = (why: string | null): string | null => (isCutShort && why !== null ? notReached : why);
-  const ofStart = fragile.length > 0 ? 'no further tests ran, because one crash stops the writes' : whyNoStart(runs);
+  const unlessCutShort = (why: string | null): string | null =>
+    (isCutShort || rules.isInterrupted === true) && why !== null ? notReached : why;
+  const ofStart =
+    fragile.length > 0 ? 'no further tests ran, because one crash stops the writes' : whyNoStart(runs, rules);
   const { mixings, whyNoProcedure, hasClaims, setting } = rules;
   const pathWords = ({ path }: PathResult): string => `the measurement "${path}"`;
   const ofPath = (path: PathResult): WantedProof => required(pathWords(path), whyNotAgreed(path));
   const noLeaderChange =
     'no leader change was ever seen, so no test can see phase 1; let the nodes elect a new leader when theirs fails, and check the key "leader". If any node proposes, remove that key';
-  const noPaths = `there was no time to measure whether the nodes use these quorums; ${moreTime}`;
+  const noPaths = noTimeTo('measure whether the nodes use these quorums', rules);
   const noControls = 'no unsafe setting is near these quorums, so nothing shows that the tests can find a bug';
   const areControlsPutOff = isCutShort && controls.some((one) => one.runs.length === 0);
   const later = [
@@ -100,7 +108,7 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
       .map((one) =>
         required(
           testWords(one.test.what),
-          one.runs.length === 0 && contradicted.length > 0 ? notReached : whyNotValid(one),
+          one.runs.length === 0 && contradicted.length > 0 ? notReached : whyNotValid(one, rules),
         ),
       ),
     ...lacking('enough message schedules', unlessCutShort(missingScenes(evidence, rules))),
@@ -122,7 +130,7 @@ export function proofsOf(evidence: Evidence, rules: EvidenceRules): Proofs {
     ...controls.map((one) =>
       required(
         controlWords(nameOf(one.neighbour)),
-        isCutShort && one.runs.length === 0 ? notReached : whyNotConvicted(one, hasClaims),
+        isCutShort && one.runs.length === 0 ? notReached : whyNotConvicted(one, rules),
       ),
     ),
     ...lacking(
@@ -210,17 +218,17 @@ function hasFailed({ verdict }: TrialOutcome): boolean {
 }
 
 /** Why the tests did not get far enough for any other proof; null: they did. */
-function whyNoStart(runs: readonly TrialOutcome[]): string | null {
+function whyNoStart(runs: readonly TrialOutcome[], rules: EvidenceRules): string | null {
   const [first] = runs;
-  if (first === undefined) return `there was no time to run a test; ${moreTime}`;
+  if (first === undefined) return noTimeTo('run a test', rules);
   if (runs.some(endsTests)) return 'the tests ended at the first violation';
   if (runs.some(({ hasServed }) => hasServed)) return null;
   return `the nodes served no client with these quorums (${bare(first.sentence)}); try the definition with "ballotproof systems check"`;
 }
 
-function whyNotValid({ test, runs }: Evidence['tests'][number]): string {
+function whyNotValid({ test, runs }: Evidence['tests'][number], rules: EvidenceRules): string {
   const last = runs.at(-1);
-  if (last === undefined) return `there was no time to test ${test.what}; ${moreTime}`;
+  if (last === undefined) return noTimeTo(`test ${test.what}`, rules);
   if (last.complaint !== undefined)
     return `the test of ${test.what} ended unknown, and may hide a bug (${bare(last.complaint)}); read the report of its run`;
   return `the test of ${test.what} proved too little (${bare(last.sentence)}); read the report of its run, or ${moreTime}`;
@@ -232,17 +240,17 @@ function whyNotAgreed({ path, outcome, sentence, seen = `${path}: ${bare(sentenc
     : `it is unknown whether the nodes use these quorums (${path}: ${bare(sentence)})`;
 }
 
-function whyNotConvicted({ neighbour, runs }: Evidence['controls'][number], hasClaims: boolean): string {
+function whyNotConvicted({ neighbour, runs }: Evidence['controls'][number], rules: EvidenceRules): string {
   const name = nameOf(neighbour);
   const last = runs.at(-1);
-  if (last === undefined) return `there was no time to try the tests on ${name}; ${moreTime}`;
+  if (last === undefined) return noTimeTo(`try the tests on ${name}`, rules);
   if (neighbour.phase === null)
     return `the tests saw no lost write in ${name} (${bare(last.sentence)}), so they may miss a bug; check that the definition names all data of a node, and that its clients read what they write`;
   if (!runs.some(({ hasServed }) => hasServed))
     return `the nodes did not work with ${name} (${bare(last.sentence)}); if they refuse unsafe quorums, add a setting that allows them, and give it with --set. ${stateModel}`;
   const remedies = [
     'check that the nodes use every quorum that they are given',
-    ...(hasClaims ? [] : ['add "claims" to the definition, so that votes are checked']),
+    ...(rules.hasClaims ? [] : ['add "claims" to the definition, so that votes are checked']),
   ];
   return `the tests did not convict ${name} in ${runs.length === 1 ? '1 run' : `${runs.length} runs`} (${verdictCounts(runs)}), so they may miss a bug; ${remedies.join(', ')}, or ${moreTime}. ${stateModel}`;
 }

@@ -270,7 +270,7 @@ test.each<[string, Nodes, RegExp]>([
   ['never start', { candidate: () => ({ verdict: 'failed', hasServed: false }) }, /served no client/],
   ['stall in every run', { candidate: () => ({ verdict: 'unknown' }) }, /proved too little/],
   ['have no time at all', { runsMax: 0 }, /no time to run a test/],
-  ['have no time for a control', { runsMax: 7 }, /no time to try the tests on the unsafe 5\/4\/1/],
+  ['have no time for a control', { runsMax: 8 }, /no time to try the tests on the unsafe 5\/4\/1/],
 ])('nodes that %s leave too little evidence', async (_, nodes, reason) => {
   expect(await certified(nodes)).toMatchObject({ words: 'NOT ENOUGH EVIDENCE', reason: expect.stringMatching(reason) });
 });
@@ -284,10 +284,21 @@ test.each<[string, Nodes]>([
   expect(missing.join()).not.toContain('--time-limit');
 });
 
+test.each([0, 3, 8])('an interruption after %i runs is not blamed on the time limit', async (runsMax) => {
+  const { evidence } = await certified({ runsMax });
+  const rules = { hasClaims: false, setting: ruleSetting('5/4/2', true), mixings: [], isInterrupted: true };
+  expect(missingEvidence(evidence, rules).join()).not.toContain('--time-limit');
+});
+
+test('the long outage is watched once, however much time is left', async () => {
+  const { evidence } = await certified({ usesAllTime: true, runsMax: 30 });
+  expect(evidence.tests.find(({ test: one }) => one.isOutage)?.runs).toHaveLength(1);
+});
+
 test('the candidate takes the test of the controls as often as they need it', async () => {
-  const { verdict, evidence } = await certified({ control: (_, run) => (run < 12 ? {} : convicted) });
+  const { verdict, evidence } = await certified({ control: (_, run) => (run < 13 ? {} : convicted) });
   const counts = [...evidence.tests, ...evidence.controls].map(({ runs }) => runs.length);
-  expect([verdict, counts]).toEqual(['valid', [1, 1, 3, 1, 1, 1, 3, 3]]);
+  expect([verdict, counts]).toEqual(['valid', [1, 1, 3, 1, 1, 1, 1, 3, 3]]);
 });
 
 test('slow elections get longer windows', async () => {

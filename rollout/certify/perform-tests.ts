@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { isProcedure, quorumsArgument } from '#definitions';
 import { traitsOf } from '#harness/plan';
 import { longOutage } from '#nemesis';
-import { safetySideBySide, usesFastRounds } from '#quorums';
+import { usesFastRounds } from '#quorums';
 import { hiddenFastRow } from '../measure/observe-fast.ts';
 import { ruleCounts, untestedRules } from '../rules/staged-rules.ts';
 import type { Trial } from './certificate.ts';
@@ -17,12 +17,14 @@ import { gatherEvidence } from './gather-evidence.ts';
 import { limitsOfTests } from './limits-of-tests.ts';
 import { mixedScenesText } from './mixed-nodes.ts';
 import { type PlannedTests, planTests } from './plan-tests.ts';
+import { lacking } from './proofs.ts';
 import { hasSmallBudget, type RunTarget, runsWith } from './run-target.ts';
 import { summedRuns } from './summed-runs.ts';
 import { type TestedChange, testChange } from './test-change.ts';
 import type { Tested, TestsRequest } from './tests-request.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
 import { unsafeNeighbours } from './unsafe-neighbours.ts';
+import { needsOwners, whyRoundsMatter } from './unstated-rounds.ts';
 import { inSimulator } from './usual-environment.ts';
 import { picksOf, picksSentence } from './wanted-picks.ts';
 import { watchedText } from './watched-outages.ts';
@@ -98,9 +100,13 @@ class Certification {
     return `${this.#parts.whyNoChange === null ? 'the change' : 'faults'} ${where}`;
   }
 
-  async #ticked<Result>(runs: DefinitionRuns, work: Promise<Result>): Promise<Result> {
+  async #ticked<Result extends TestedChange | readonly TestedChange[]>(
+    runs: DefinitionRuns,
+    work: Promise<Result>,
+  ): Promise<Result> {
     const result = await work;
-    if (!this.#over.signal.aborted && !this.#request.signal.aborted)
+    const hasRun = [result].flat<(TestedChange | readonly TestedChange[])[]>().every((one) => one.runs.length > 0);
+    if (hasRun && !this.#over.signal.aborted && !this.#request.signal.aborted)
       this.#checklist.update({ [this.#nameOf(runs)]: true });
     return result;
   }
@@ -167,6 +173,11 @@ class Certification {
     return !isTodayAssumed && quorumsArgument(today) !== quorumsArgument(candidate);
   }
 
+  get #isRolling(): boolean {
+    const { changeMethod: method } = this.#parts.main.target;
+    return method !== 'log' && !isProcedure(method);
+  }
+
   async #gather(hasChangePassed: boolean): Promise<Evidence> {
     const { main, planned } = this.#parts;
     const { candidate, today, timeLimitMs, nowMs, record, say } = this.#request;
@@ -219,10 +230,15 @@ class Certification {
     // What a failed change has measured must not be mixed with what the others have.
     const failed = changes.find(({ hasPassed, runs }) => !hasPassed && runs.some(endsTests));
     const steps = stepsTogether((failed === undefined ? changes : [failed]).map((one) => one.steps));
-    const { wanted, shown } = proofsOf(evidence, planned);
+    const { wanted, shown } = proofsOf(evidence, { ...planned, isInterrupted: this.#request.signal.aborted });
     const about = { isSimulated: main.isSimulated, hasRegisters: target.workload === 'register' };
     const coverage = { candidate, evidence, summed, ruleCounts: ofRules, whyNoChange, hasRealNodes: real !== null };
+    const hasElections = this.#isChange && this.#isRolling && target.hasLeader;
     const limits = [
+      ...lacking(
+        'the kind of rounds',
+        hasElections ? whyRoundsMatter([today, ...settings.slice(1, -1), candidate], target.model) : null,
+      ),
       ...(hasChangePassed ? proofsOfSteps(steps, settings, about) : []),
       ...target.limits,
       ...limitsOfTests({ ...planned, ...coverage, runs: main }),
@@ -270,12 +286,8 @@ class Certification {
         ? 'The run that performs the change has failed.'
         : 'No run has shown the change on the nodes.';
     }
-    const { changeMethod: method } = main.target;
-    const needsOwners = settings.some(
-      (after, place) => safetySideBySide(settings[place - 1] ?? after, after, { rounds: 'elected' }) !== 'safe',
-    );
-    const isRolling = method !== 'log' && !isProcedure(method);
-    const warning = isRolling && needsOwners ? ' It is not for Raft, and that test can miss two leaders.' : '';
+    const warning =
+      this.#isRolling && needsOwners(settings) ? ' It is not for Raft, and that test can miss two leaders.' : '';
     return `The change was performed on the nodes, under faults, and undone, ${traitsOf(environment).where}.${warning}`;
   }
 }
