@@ -23,6 +23,8 @@ export type MeasuredStep = Readonly<{
   probes: readonly QuorumProbe[];
   /** The time for which too few nodes were watched, at least. Absent: it is not known. */
   watchedMs?: number;
+  /** Whether a node began to answer reads in a long outage (default: false). */
+  hasLateRead?: boolean;
   /** The keys from before the step that were due. `read`: with a value. `lost`: without one. The rest got no answer. */
   oldKeys: Readonly<Record<'due' | 'read' | 'lost', number>>;
   /** Why the step has not come to its end. `isOutage`: the nodes did not start, or took no write although all were up. Absent: it has. */
@@ -34,6 +36,11 @@ export function contradictionsIn({ probes }: Pick<MeasuredStep, 'probes'>): read
   return probes
     .filter(({ isQuorum, hasWorked }) => isQuorum !== hasWorked)
     .toSorted((one, other) => Number(other.hasWorked) - Number(one.hasWorked));
+}
+
+/** Whether too few nodes went on after a long outage. Pure. */
+export function hasGivenUpQuorum({ probes, hasLateRead = false }: MeasuredStep): boolean {
+  return hasLateRead || probes.some(({ afterMs }) => afterMs !== undefined);
 }
 
 const phaseNames: Readonly<Record<QuorumPhase, string>> = { phase1: 'phase-1', classic: 'classic', fast: 'fast' };

@@ -24,6 +24,9 @@ export type WholeChangeParts = ChangeStageParts &
     onStep(step: MeasuredStep): void;
   }>;
 
+/** The time for which too few nodes were watched, and the result of `probeLongOutage`. */
+type Watched = Readonly<{ watchMs: number; lateRead: string | null }>;
+
 /** The wait of the runbook, in which nodes get what they have missed. */
 const catchUpMs = 3000;
 /** Each round has another leader. Real nodes wait for their elections, and simulated ones cost the more the more they are. */
@@ -101,12 +104,12 @@ export class WholeChange {
     const probes: QuorumProbe[] = [];
     let oldKeys = { due: 0, read: 0, lost: 0 };
     let failure: MeasuredStep['failure'];
-    let watchedMs: number | undefined;
+    let watched: Watched | undefined;
     try {
       if (place !== this.#place) await this.#move(place, station);
       stage.clients.begin();
       oldKeys = { ...oldKeys, due: this.#oldKeys.due };
-      watchedMs = await this.#measure({
+      watched = await this.#measure({
         stage,
         station,
         holders: this.#oldKeys.holders.filter((node) => station.nodes.includes(node)),
@@ -114,6 +117,7 @@ export class WholeChange {
         settle: () => this.#settle(station),
         note: (...seen) => void probes.push(...seen),
       });
+      if (watched.lateRead !== null) throw new Error(watched.lateRead);
       await this.#settle(station);
       const isLast = this.#isBack && place === 0;
       const missed = this.#parts.way.rewritesKeys && !isLast ? await rewriteKeys(stage, station) : null;
@@ -131,7 +135,7 @@ export class WholeChange {
       ...about,
       probes,
       oldKeys,
-      ...(watchedMs !== undefined && { watchedMs }),
+      ...(watched && { watchedMs: watched.watchMs, ...(watched.lateRead !== null && { hasLateRead: true }) }),
       ...(failure && { failure }),
     };
     this.#steps.push(step);
@@ -160,18 +164,17 @@ export class WholeChange {
     if (!effective) throw outage(evidence);
   }
 
-  /** Returns the time for which too few nodes were watched. */
-  async #measure(probing: Probing): Promise<number> {
+  async #measure(probing: Probing): Promise<Watched> {
     await this.#probeQuorums(probing);
     // A calm change only follows one with faults, which has had its long outage.
-    if (this.#parts.isRealTime || this.#isBack || this.fault.variant === 'calm') return probing.stage.answerMs;
+    if (this.#parts.isRealTime || this.#isBack || this.fault.variant === 'calm')
+      return { watchMs: probing.stage.answerMs, lateRead: null };
     const { watchMs } = longOutage.simulated;
     const watching = { ...probing, leader: await probing.settle() };
     const lateRead = await probeLongOutage(watching, { watchMs, afterRestartMs: 0 });
     // Correct nodes may have backed off for minutes.
     await probing.stage.restartAll(probing.station.nodes);
-    if (lateRead !== null) throw new Error(lateRead);
-    return watchMs;
+    return { watchMs, lateRead };
   }
 
   async #probeQuorums(probing: Probing): Promise<void> {

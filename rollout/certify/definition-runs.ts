@@ -10,7 +10,7 @@ import {
   runFiles,
 } from '#harness/stored';
 import type { Environment } from '#interfaces';
-import { seenHandOver } from '#nemesis';
+import { hasGivenUpQuorum, seenHandOver } from '#nemesis';
 import { type QuorumSystem, withoutFast } from '#quorums';
 import { contradictionText } from '../measure/contradiction-text.ts';
 import { measureCrashes, measureNodes, stopsAtOneCrash } from '../measure/measure-nodes.ts';
@@ -95,8 +95,9 @@ export class DefinitionRuns {
     const seed = this.#nextSeed(isScenes ? 'scenes' : test.mixedQuorums === undefined ? 'others' : 'mixed');
     const { today, signal } = this.#request;
     const outcome = await this.#runOnce(test, neighbour, seed, AbortSignal.any([signal, unwanted]));
+    const hasFailedInOutage = outcome?.steps?.some(hasGivenUpQuorum) === true;
     const repeat: Repeat<TrialOutcome> = (quorums, attempt) => {
-      const again = quorums === 'today' ? withQuorumsOfToday(test, today, this.isSimulated) : test;
+      const again = quorums === 'today' ? withQuorumsOfToday(test, today, hasFailedInOutage) : test;
       return this.#runOnce(again, null, String(Number(seed) + attempt), signal);
     };
     return outcome && { ...outcome, repeat };

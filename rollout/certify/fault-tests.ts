@@ -189,12 +189,13 @@ export function controlTest({ system }: Neighbour, windowSeconds: number): Fault
   return { what: 'minimal quorums', faults, windows: faults.length, windowSeconds, flags: manyClients };
 }
 
-/** The same test for a cluster that keeps today's quorums. Instead of the change, its nodes are only restarted one by one. `hadOutage`: the change had a long one. */
-export function withQuorumsOfToday(test: FaultTest, today: QuorumSystem, hadOutage: boolean): FaultTest {
+/** The same test for a cluster that keeps today's quorums. Instead of the change, its nodes are only restarted one by one. `hasFailedInOutage`: they get the long outage. */
+export function withQuorumsOfToday(test: FaultTest, today: QuorumSystem, hasFailedInOutage: boolean): FaultTest {
   const what = `${test.what}${withToday}`;
   if (test.startsWith === undefined) return { ...test, what, startsWith: today };
   if (test.mixedQuorums !== undefined) return { ...scenesTest, what, windows: test.windows, startsWith: today };
-  const faults = ['restart:rolling', 'partition', 'kill', ...(hadOutage ? outageTest.faults : [])];
+  if (hasFailedInOutage) return { ...outageTest, what, startsWith: today };
+  const faults = ['restart:rolling', 'partition', 'kill'];
   return { what, faults, windows: faults.length, windowSeconds: 10, startsWith: today };
 }
 

@@ -139,7 +139,7 @@ test('correct nodes take each test once', async () => {
   expect(await certified({})).toMatchObject({
     verdict: 'valid',
     reason: expect.stringContaining('convicted the unsafe 5/3/2 and the unsafe 5/4/1'),
-    runs: 8,
+    runs: 9,
   });
 });
 
@@ -184,7 +184,7 @@ const exit = failedTrial(['report', 'an exit']);
 
 test('after an exit all other evidence is gathered, and the failed test is not repeated', async () => {
   const candidate = ({ faults }: FaultTest) => (faults.includes('quorum:contested-classic') ? exit : {});
-  expect(await certified({ candidate })).toMatchObject({ words: 'DO NOT', runs: 8, measurements: 1, missing: [] });
+  expect(await certified({ candidate })).toMatchObject({ words: 'DO NOT', runs: 9, measurements: 1, missing: [] });
 });
 
 test('wrong data outranks an earlier exit', async () => {
@@ -228,13 +228,13 @@ test.each([
 
 test('claims with every kind of pick that the quorums allow are enough', async () => {
   const candidate = () => ({ picks: { ...noContestedPicks, ofRounds: 1 } });
-  expect(await certified({ candidate, hasClaims: true })).toMatchObject({ verdict: 'valid', runs: 8 });
+  expect(await certified({ candidate, hasClaims: true })).toMatchObject({ verdict: 'valid', runs: 9 });
 });
 
 test('an order of the votes that was not seen is sought in every round, but is not required', async () => {
   const candidate = () => ({ picks: { ...allPicks, olderFirst: 0 } });
   const { verdict, evidence } = await certified({ candidate, hasClaims: true });
-  expect([verdict, evidence.tests.map(({ runs }) => runs.length)]).toEqual(['valid', [4, 1, 1, 1, 1, 1]]);
+  expect([verdict, evidence.tests.map(({ runs }) => runs.length)]).toEqual(['valid', [4, 1, 1, 1, 1, 1, 1]]);
 });
 
 test('quorums that allow no contested pick get no certificate from claims', async () => {
@@ -355,14 +355,14 @@ test('scenes come first, replace the scripted tests and try the controls, alike 
   expect([verdict, begun.join()]).toEqual([
     'valid',
     expect.stringMatching(
-      /^(quorum:scenes \d+,){4}quorum:crash 3,partition\S+ 3,kill@all 6(,control quorum:scenes 3){2}$/,
+      /^(quorum:scenes \d+,){4}quorum:crash 3,partition\S+ 3,kill@all 6,quorum:long-outage 1(,control quorum:scenes 3){2}$/,
     ),
   ]);
   expect((await certified({ playsScenes: true, lanes: 8 })).begun).toEqual(begun);
 });
 
 test('if time is short, the later scenes wait for the other evidence', async () => {
-  const { verdict, begun } = await certified({ playsScenes: true, isLate: true, runsMax: 8 });
+  const { verdict, begun } = await certified({ playsScenes: true, isLate: true, runsMax: 9 });
   expect([verdict, begun.at(-1)]).toEqual(['valid', expect.stringMatching(/^quorum:scenes/)]);
 });
 
