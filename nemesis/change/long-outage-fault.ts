@@ -16,24 +16,28 @@ export async function longOutageFault(parts: LongOutageParts): Promise<WindowAct
   const { fault, quorums, traits, isRealTime, clients } = parts;
   const [stage, station] = [new ChangeStage(parts), new QuorumSets(quorums)];
   const [hasLeader, keepsData] = [traits.isLeaderless !== true, traits.losesData !== true];
-  const { watchMs, afterRestartMs } = longOutage[isRealTime ? 'real' : 'simulated'];
+  const { watchMs, singlyMs, afterRestartMs } = longOutage[isRealTime ? 'real' : 'simulated'];
   const probes: QuorumProbe[] = [];
   let objection: string | null;
   clients.begin();
   try {
     const leader = await settle(stage, station, { hasLeader });
     const watching = { stage, station, leader, note: (probe: QuorumProbe): void => void probes.push(probe) };
-    const lateRead = await probeLongOutage(watching, { watchMs, afterRestartMs: keepsData ? afterRestartMs : 0 });
+    const lateRead = await probeLongOutage(watching, {
+      watchMs,
+      singlyMs,
+      afterRestartMs: keepsData ? afterRestartMs : 0,
+    });
     const certain = probes.find(({ isCertain }) => isCertain);
     objection = certain === undefined ? lateRead : probeText(certain);
     // Correct nodes may have backed off for minutes.
     await (keepsData ? stage.restartAll(station.nodes) : stage.release());
-    if (objection === null) await settle(stage, station, { hasLeader, backOffMs: keepsData ? 0 : watchMs });
+    if (objection === null) await settle(stage, station, { hasLeader, backOffMs: keepsData ? 0 : watchMs + singlyMs });
   } finally {
     clients.end();
   }
   const restarted = keepsData ? `, and for ${afterRestartMs / 1000} s after a restart` : '';
-  const evidence = objection ?? `the nodes were split for ${watchMs / 1000} s${restarted}`;
+  const evidence = objection ?? `the nodes were split for at least ${watchMs / 1000} s${restarted}`;
   let healed = false;
   return {
     fault,

@@ -5,13 +5,13 @@ import { type CutOffClient, cutOffClients } from './cut-off-clients.ts';
 import type { QuorumProbe } from './measured-step.ts';
 import type { QuorumSets } from './station.ts';
 
-/** The time for which too few nodes are watched, and for which that goes on after they have restarted. 0: they do not restart. */
-export type OutageTimes = Readonly<{ watchMs: number; afterRestartMs: number }>;
+/** How long too few nodes are watched: as many as possible together, then each alone, and then after a restart. 0: that part is left out. */
+export type OutageTimes = Readonly<{ watchMs: number; singlyMs: number; afterRestartMs: number }>;
 
 /** Nodes may give up on their peers after minutes, and go on without them. Only virtual time makes such a wait cheap, if requests are rare. */
 export const longOutage = {
-  simulated: { watchMs: 180_000, afterRestartMs: 60_000 },
-  real: { watchMs: 75_000, afterRestartMs: 45_000 },
+  simulated: { watchMs: 180_000, singlyMs: 60_000, afterRestartMs: 60_000 },
+  real: { watchMs: 75_000, singlyMs: 45_000, afterRestartMs: 45_000 },
   lookEveryMs: 3000,
 } as const;
 
@@ -46,6 +46,10 @@ export async function probeLongOutage(watching: Watching, times: OutageTimes): P
   await stage.split(sides, station.nodes);
   const watch = new Watch(watching, sides, clients);
   await watch.goOn(times.watchMs);
+  if (times.singlyMs > 0 && !watch.isDecided && sides.some((side) => side.length > 1)) {
+    await watch.separate();
+    await watch.goOn(times.singlyMs);
+  }
   if (times.afterRestartMs > 0 && !watch.isDecided) {
     await stage.restartApart(station.nodes);
     await watch.goOn(times.afterRestartMs);
@@ -58,8 +62,8 @@ class Watch {
   /** Whether the nodes have done what no correct ones do. */
   isDecided = false;
   readonly #watching: Watching;
-  readonly #sides: readonly Side[];
-  readonly #watched: Set<Side>;
+  #sides: readonly Side[];
+  #watched: Set<Side>;
   readonly #clients: readonly CutOffClient[];
   readonly #startMs: number;
   readonly #earlyReaders = new Set<CutOffClient>();
@@ -73,6 +77,14 @@ class Watch {
 
   get #aloneMs(): number {
     return Math.round(this.#watching.stage.nowMs - this.#startMs);
+  }
+
+  /** Some nodes give up only when they hear no peer at all. */
+  async separate(): Promise<void> {
+    const { stage, station } = this.#watching;
+    this.#sides = station.nodes.map((node) => [node]);
+    this.#watched = new Set([...this.#watched].flat().map((node) => [node]));
+    await stage.split(this.#sides, station.nodes);
   }
 
   /** A cross-check ends the outage of the other nodes, so there is only one, at the end. */
@@ -111,8 +123,7 @@ class Watch {
   }
 
   #takeRead(client: CutOffClient, side: Side, aloneMs: number): void {
-    if (aloneMs <= firstReadsMs) return void this.#earlyReaders.add(client);
-    if (!canWriteWithout(this.#watching, side)) return;
+    if (aloneMs <= firstReadsMs || !canWriteWithout(this.#watching, side)) return void this.#earlyReaders.add(client);
     // Other workloads choose their own operations, and may allow old reads.
     const isLate = this.#watching.stage.clients.hasRegisters && !this.#earlyReaders.has(client);
     this.#suspects.push({ client, side, key: client.key, isLate });

@@ -171,7 +171,7 @@ export class WholeChange {
       return { watchMs: probing.stage.answerMs, lateRead: null };
     const { watchMs } = longOutage.simulated;
     const watching = { ...probing, leader: await probing.settle() };
-    const lateRead = await probeLongOutage(watching, { watchMs, afterRestartMs: 0 });
+    const lateRead = await probeLongOutage(watching, { watchMs, singlyMs: 0, afterRestartMs: 0 });
     // Correct nodes may have backed off for minutes.
     await probing.stage.restartAll(probing.station.nodes);
     return { watchMs, lateRead };

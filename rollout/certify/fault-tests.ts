@@ -80,7 +80,7 @@ const outageTest: FaultTest = {
   isOutage: true,
   windows: 1,
   windowSeconds: 4,
-  stagesSeconds: (longOutage.real.watchMs + longOutage.real.afterRestartMs) / 1000,
+  stagesSeconds: (longOutage.real.watchMs + longOutage.real.singlyMs + longOutage.real.afterRestartMs) / 1000,
   rate: '10',
 };
 
