@@ -28,8 +28,7 @@ describe('a long outage', { tags: ['simulator', 'cc'] }, () => {
   });
 
   test('in a partition convicts a follower that begins to answer reads alone, and not its twin', async () => {
-    const outage =
-      'run register --quorums 3/3/2 --nemesis quorum:long-outage --nemesis-interval 4 --time-limit 4 --rate 10';
+    const outage = 'run register --nemesis quorum:long-outage --nemesis-interval 4 --time-limit 4 --rate 10';
     const [broken, twin] = [await simulated(outage, 'readsAlone'), await simulated(outage)];
     expect([broken.status, twin.status]).toEqual([1, 0]);
     expect(broken.stdout).toMatch(/^INVALID: Stale read/);
