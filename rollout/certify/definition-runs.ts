@@ -136,7 +136,7 @@ export class DefinitionRuns {
     const isScenes = test.isScenes === true || mixedQuorums !== undefined;
     const length = isScenes ? counted(test.windows, 'window') : `${seconds} s`;
     const name = neighbour === null ? test.what : `${test.what} on ${nameOf(neighbour)}`;
-    say(test.isChange === true ? name : `${name}, ${length}`);
+    say(test.isChange === true || test.isOutage === true ? name : `${name}, ${length}`);
     const timeLimitMs = this.#leftMs() - aroundRunMs / 2;
     const result = await resultOfTest(args, { store, signal, say }, timeLimitMs);
     if (result === null) return null;

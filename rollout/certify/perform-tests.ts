@@ -277,7 +277,7 @@ class Certification {
   }
 
   #changeText(changes: readonly TestedChange[], trials: readonly Trial[]): string {
-    const { main, whyNoChange } = this.#parts;
+    const { whyNoChange } = this.#parts;
     const { settings, environment } = this.#request;
     if (whyNoChange !== null) return `The change was not performed on the nodes: ${whyNoChange}.`;
     if (!changes.every(({ hasPassed }) => hasPassed)) {
