@@ -10,6 +10,7 @@ import { probeFast } from './probe-fast.ts';
 import { type Probing, probeLeaders } from './probe-leaders.ts';
 import { longOutage, probeLongOutage } from './probe-long-outage.ts';
 import { probeProposers, probeRoundTrips } from './probe-proposers.ts';
+import { outage, settle } from './settle.ts';
 import { Station } from './station.ts';
 
 export type WholeChangeParts = ChangeStageParts &
@@ -23,13 +24,11 @@ export type WholeChangeParts = ChangeStageParts &
     onStep(step: MeasuredStep): void;
   }>;
 
-/** A whole cluster may need much longer than a quorum, for example to replay its logs. */
-const wholePatienceFactor = 2;
+/** The time for which too few nodes were watched, and the result of `probeLongOutage`. */
+type Watched = Readonly<{ watchMs: number; lateRead: string | null }>;
+
 /** The wait of the runbook, in which nodes get what they have missed. */
 const catchUpMs = 3000;
-const lookEveryMs = 250;
-/** After a heal, a candidate may still collect its promises. */
-const steadyMs = 750;
 /** Each round has another leader. Real nodes wait for their elections, and simulated ones cost the more the more they are. */
 const rounds = { real: 2, simulated: 3 } as const;
 
@@ -105,12 +104,12 @@ export class WholeChange {
     const probes: QuorumProbe[] = [];
     let oldKeys = { due: 0, read: 0, lost: 0 };
     let failure: MeasuredStep['failure'];
-    let watchedMs: number | undefined;
+    let watched: Watched | undefined;
     try {
       if (place !== this.#place) await this.#move(place, station);
       stage.clients.begin();
       oldKeys = { ...oldKeys, due: this.#oldKeys.due };
-      watchedMs = await this.#measure({
+      watched = await this.#measure({
         stage,
         station,
         holders: this.#oldKeys.holders.filter((node) => station.nodes.includes(node)),
@@ -118,6 +117,7 @@ export class WholeChange {
         settle: () => this.#settle(station),
         note: (...seen) => void probes.push(...seen),
       });
+      if (watched.lateRead !== null) throw new Error(watched.lateRead);
       await this.#settle(station);
       const isLast = this.#isBack && place === 0;
       const missed = this.#parts.way.rewritesKeys && !isLast ? await rewriteKeys(stage, station) : null;
@@ -135,7 +135,7 @@ export class WholeChange {
       ...about,
       probes,
       oldKeys,
-      ...(watchedMs !== undefined && { watchedMs }),
+      ...(watched && { watchedMs: watched.watchMs, ...(watched.lateRead !== null && { hasLateRead: true }) }),
       ...(failure && { failure }),
     };
     this.#steps.push(step);
@@ -164,13 +164,17 @@ export class WholeChange {
     if (!effective) throw outage(evidence);
   }
 
-  /** Returns the time for which too few nodes were watched. */
-  async #measure(probing: Probing): Promise<number> {
+  async #measure(probing: Probing): Promise<Watched> {
     await this.#probeQuorums(probing);
     // A calm change only follows one with faults, which has had its long outage.
-    if (this.#parts.isRealTime || this.#isBack || this.fault.variant === 'calm') return probing.stage.answerMs;
-    await probeLongOutage(probing);
-    return longOutage.watchMs;
+    if (this.#parts.isRealTime || this.#isBack || this.fault.variant === 'calm')
+      return { watchMs: probing.stage.answerMs, lateRead: null };
+    const { watchMs } = longOutage.simulated;
+    const watching = { ...probing, leader: await probing.settle() };
+    const lateRead = await probeLongOutage(watching, { watchMs, singlyMs: 0, afterRestartMs: 0 });
+    // Correct nodes may have backed off for minutes.
+    await probing.stage.restartAll(probing.station.nodes);
+    return { watchMs, lateRead };
   }
 
   async #probeQuorums(probing: Probing): Promise<void> {
@@ -184,27 +188,7 @@ export class WholeChange {
     if (gate !== undefined) await probeRoundTrips(probing, gate);
   }
 
-  /** Waits until the whole cluster takes writes, and exactly one node leads if the system has a leader. @throws OperatingError */
-  async #settle(station: Station): Promise<string | null> {
-    const stage = this.#stage;
-    const fronts = station.fronts();
-    const wholePatienceMs = wholePatienceFactor * stage.patienceMs;
-    const endMs = stage.nowMs + wholePatienceMs;
-    let hasWritten = false;
-    let steady: Readonly<{ leaders: readonly string[]; sinceMs: number }> = { leaders: [], sinceMs: 0 };
-    while (await stage.writes([...new Set([...steady.leaders, ...fronts])], station.nodes, endMs - stage.nowMs)) {
-      if (!this.#parts.way.hasLeader) return null;
-      hasWritten = true;
-      const leaders = await stage.leadersAmong(fronts);
-      if (leaders.join() !== steady.leaders.join()) steady = { leaders, sinceMs: stage.nowMs };
-      else if (leaders.length === 1 && stage.nowMs - steady.sinceMs >= steadyMs) return leaders.join();
-      await stage.sleep(lookEveryMs);
-    }
-    if (hasWritten) throw new Error('"leader" was not true for exactly one node, so the quorums could not be measured');
-    throw outage(`no write succeeded in ${wholePatienceMs / 1000} s although all nodes were up`);
+  #settle(station: Station): Promise<string | null> {
+    return settle(this.#stage, station, this.#parts.way);
   }
-}
-
-function outage(sentence: string): OperatingError {
-  return new OperatingError('NODE_NOT_READY', sentence);
 }

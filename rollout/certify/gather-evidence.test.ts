@@ -139,7 +139,7 @@ test('correct nodes take each test once', async () => {
   expect(await certified({})).toMatchObject({
     verdict: 'valid',
     reason: expect.stringContaining('convicted the unsafe 5/3/2 and the unsafe 5/4/1'),
-    runs: 8,
+    runs: 9,
   });
 });
 
@@ -184,7 +184,7 @@ const exit = failedTrial(['report', 'an exit']);
 
 test('after an exit all other evidence is gathered, and the failed test is not repeated', async () => {
   const candidate = ({ faults }: FaultTest) => (faults.includes('quorum:contested-classic') ? exit : {});
-  expect(await certified({ candidate })).toMatchObject({ words: 'DO NOT', runs: 8, measurements: 1, missing: [] });
+  expect(await certified({ candidate })).toMatchObject({ words: 'DO NOT', runs: 9, measurements: 1, missing: [] });
 });
 
 test('wrong data outranks an earlier exit', async () => {
@@ -228,13 +228,13 @@ test.each([
 
 test('claims with every kind of pick that the quorums allow are enough', async () => {
   const candidate = () => ({ picks: { ...noContestedPicks, ofRounds: 1 } });
-  expect(await certified({ candidate, hasClaims: true })).toMatchObject({ verdict: 'valid', runs: 8 });
+  expect(await certified({ candidate, hasClaims: true })).toMatchObject({ verdict: 'valid', runs: 9 });
 });
 
 test('an order of the votes that was not seen is sought in every round, but is not required', async () => {
   const candidate = () => ({ picks: { ...allPicks, olderFirst: 0 } });
   const { verdict, evidence } = await certified({ candidate, hasClaims: true });
-  expect([verdict, evidence.tests.map(({ runs }) => runs.length)]).toEqual(['valid', [4, 1, 1, 1, 1, 1]]);
+  expect([verdict, evidence.tests.map(({ runs }) => runs.length)]).toEqual(['valid', [4, 1, 1, 1, 1, 1, 1]]);
 });
 
 test('quorums that allow no contested pick get no certificate from claims', async () => {
@@ -270,7 +270,7 @@ test.each<[string, Nodes, RegExp]>([
   ['never start', { candidate: () => ({ verdict: 'failed', hasServed: false }) }, /served no client/],
   ['stall in every run', { candidate: () => ({ verdict: 'unknown' }) }, /proved too little/],
   ['have no time at all', { runsMax: 0 }, /no time to run a test/],
-  ['have no time for a control', { runsMax: 7 }, /no time to try the tests on the unsafe 5\/4\/1/],
+  ['have no time for a control', { runsMax: 8 }, /no time to try the tests on the unsafe 5\/4\/1/],
 ])('nodes that %s leave too little evidence', async (_, nodes, reason) => {
   expect(await certified(nodes)).toMatchObject({ words: 'NOT ENOUGH EVIDENCE', reason: expect.stringMatching(reason) });
 });
@@ -284,10 +284,21 @@ test.each<[string, Nodes]>([
   expect(missing.join()).not.toContain('--time-limit');
 });
 
+test.each([0, 3, 8])('an interruption after %i runs is not blamed on the time limit', async (runsMax) => {
+  const { evidence } = await certified({ runsMax });
+  const rules = { hasClaims: false, setting: ruleSetting('5/4/2', true), mixings: [], isInterrupted: true };
+  expect(missingEvidence(evidence, rules).join()).not.toContain('--time-limit');
+});
+
+test('the long outage is watched once, however much time is left', async () => {
+  const { evidence } = await certified({ usesAllTime: true, runsMax: 30 });
+  expect(evidence.tests.find(({ test: one }) => one.isOutage)?.runs).toHaveLength(1);
+});
+
 test('the candidate takes the test of the controls as often as they need it', async () => {
-  const { verdict, evidence } = await certified({ control: (_, run) => (run < 12 ? {} : convicted) });
+  const { verdict, evidence } = await certified({ control: (_, run) => (run < 13 ? {} : convicted) });
   const counts = [...evidence.tests, ...evidence.controls].map(({ runs }) => runs.length);
-  expect([verdict, counts]).toEqual(['valid', [1, 1, 3, 1, 1, 1, 3, 3]]);
+  expect([verdict, counts]).toEqual(['valid', [1, 1, 3, 1, 1, 1, 1, 3, 3]]);
 });
 
 test('slow elections get longer windows', async () => {
@@ -344,14 +355,14 @@ test('scenes come first, replace the scripted tests and try the controls, alike 
   expect([verdict, begun.join()]).toEqual([
     'valid',
     expect.stringMatching(
-      /^(quorum:scenes \d+,){4}quorum:crash 3,partition\S+ 3,kill@all 6(,control quorum:scenes 3){2}$/,
+      /^(quorum:scenes \d+,){4}quorum:crash 3,partition\S+ 3,kill@all 6,quorum:long-outage 1(,control quorum:scenes 3){2}$/,
     ),
   ]);
   expect((await certified({ playsScenes: true, lanes: 8 })).begun).toEqual(begun);
 });
 
 test('if time is short, the later scenes wait for the other evidence', async () => {
-  const { verdict, begun } = await certified({ playsScenes: true, isLate: true, runsMax: 8 });
+  const { verdict, begun } = await certified({ playsScenes: true, isLate: true, runsMax: 9 });
   expect([verdict, begun.at(-1)]).toEqual(['valid', expect.stringMatching(/^quorum:scenes/)]);
 });
 

@@ -1,7 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { isProcedure, quorumsArgument } from '#definitions';
 import { traitsOf } from '#harness/plan';
-import { safetySideBySide, usesFastRounds } from '#quorums';
+import { longOutage } from '#nemesis';
+import { usesFastRounds } from '#quorums';
 import { hiddenFastRow } from '../measure/observe-fast.ts';
 import { ruleCounts, untestedRules } from '../rules/staged-rules.ts';
 import type { Trial } from './certificate.ts';
@@ -16,12 +17,14 @@ import { gatherEvidence } from './gather-evidence.ts';
 import { limitsOfTests } from './limits-of-tests.ts';
 import { mixedScenesText } from './mixed-nodes.ts';
 import { type PlannedTests, planTests } from './plan-tests.ts';
+import { lacking } from './proofs.ts';
 import { hasSmallBudget, type RunTarget, runsWith } from './run-target.ts';
 import { summedRuns } from './summed-runs.ts';
 import { type TestedChange, testChange } from './test-change.ts';
 import type { Tested, TestsRequest } from './tests-request.ts';
 import type { TrialOutcome } from './trial-outcome.ts';
 import { unsafeNeighbours } from './unsafe-neighbours.ts';
+import { needsOwners, whyRoundsMatter } from './unstated-rounds.ts';
 import { inSimulator } from './usual-environment.ts';
 import { picksOf, picksSentence } from './wanted-picks.ts';
 import { watchedText } from './watched-outages.ts';
@@ -97,9 +100,13 @@ class Certification {
     return `${this.#parts.whyNoChange === null ? 'the change' : 'faults'} ${where}`;
   }
 
-  async #ticked<Result>(runs: DefinitionRuns, work: Promise<Result>): Promise<Result> {
+  async #ticked<Result extends TestedChange | readonly TestedChange[]>(
+    runs: DefinitionRuns,
+    work: Promise<Result>,
+  ): Promise<Result> {
     const result = await work;
-    if (!this.#over.signal.aborted && !this.#request.signal.aborted)
+    const hasRun = [result].flat<(TestedChange | readonly TestedChange[])[]>().every((one) => one.runs.length > 0);
+    if (hasRun && !this.#over.signal.aborted && !this.#request.signal.aborted)
       this.#checklist.update({ [this.#nameOf(runs)]: true });
     return result;
   }
@@ -131,7 +138,7 @@ class Certification {
   /** Without a change to make, real nodes get the faults that the simulator imitates least well. */
   async #testFaults(real: DefinitionRuns): Promise<TestedChange> {
     const { tests } = await planTests(real, this.#request, this.#parts.whyNoChange);
-    const usual = tests.findLast(({ isHunt }) => isHunt !== true) ?? denseHuntTest;
+    const usual = tests.findLast(({ isHunt, isOutage }) => isHunt !== true && isOutage !== true) ?? denseHuntTest;
     const test = { ...usual, what: `${usual.what} ${real.where}` };
     const runs: TrialOutcome[] = [];
     while (runs.length < realRunsMax && runs.every(({ verdict }) => verdict !== 'valid')) {
@@ -164,6 +171,11 @@ class Certification {
   get #isChange(): boolean {
     const { today, candidate, isTodayAssumed } = this.#request;
     return !isTodayAssumed && quorumsArgument(today) !== quorumsArgument(candidate);
+  }
+
+  get #isRolling(): boolean {
+    const { changeMethod: method } = this.#parts.main.target;
+    return method !== 'log' && !isProcedure(method);
   }
 
   async #gather(hasChangePassed: boolean): Promise<Evidence> {
@@ -218,10 +230,15 @@ class Certification {
     // What a failed change has measured must not be mixed with what the others have.
     const failed = changes.find(({ hasPassed, runs }) => !hasPassed && runs.some(endsTests));
     const steps = stepsTogether((failed === undefined ? changes : [failed]).map((one) => one.steps));
-    const { wanted, shown } = proofsOf(evidence, planned);
+    const { wanted, shown } = proofsOf(evidence, { ...planned, isInterrupted: this.#request.signal.aborted });
     const about = { isSimulated: main.isSimulated, hasRegisters: target.workload === 'register' };
     const coverage = { candidate, evidence, summed, ruleCounts: ofRules, whyNoChange, hasRealNodes: real !== null };
+    const hasElections = this.#isChange && this.#isRolling && target.hasLeader;
     const limits = [
+      ...lacking(
+        'the kind of rounds',
+        hasElections ? whyRoundsMatter([today, ...settings.slice(1, -1), candidate], target.model) : null,
+      ),
       ...(hasChangePassed ? proofsOfSteps(steps, settings, about) : []),
       ...target.limits,
       ...limitsOfTests({ ...planned, ...coverage, runs: main }),
@@ -232,8 +249,10 @@ class Certification {
     const lacksPrice = this.#isChange && evidence.paths.length === 0 && failuresIn(trials)[0]?.blame?.on === 'today';
     const latePaths = (lacksPrice ? await main.measure(today) : null) ?? [];
     const mixedScenes = mixedScenesText(planned.mixings, tests);
+    const hadOutage = tests.some(({ test, runs }) => test.isOutage && runs.some(({ verdict }) => verdict === 'valid'));
+    const splitMs = longOutage[main.isSimulated ? 'simulated' : 'real'].watchMs;
     const watchedOutages = watchedText([
-      { where: main.where, rows: main.rows.candidate, steps: ofMain[0]?.steps ?? [] },
+      { where: main.where, rows: main.rows.candidate, steps: ofMain[0]?.steps ?? [], ...(hadOutage && { splitMs }) },
       { where: real?.where ?? '', steps: ofReal?.steps ?? [] },
     ]);
     const isSame = quorumsArgument(today) === quorumsArgument(candidate);
@@ -258,7 +277,7 @@ class Certification {
   }
 
   #changeText(changes: readonly TestedChange[], trials: readonly Trial[]): string {
-    const { main, whyNoChange } = this.#parts;
+    const { whyNoChange } = this.#parts;
     const { settings, environment } = this.#request;
     if (whyNoChange !== null) return `The change was not performed on the nodes: ${whyNoChange}.`;
     if (!changes.every(({ hasPassed }) => hasPassed)) {
@@ -267,12 +286,8 @@ class Certification {
         ? 'The run that performs the change has failed.'
         : 'No run has shown the change on the nodes.';
     }
-    const { changeMethod: method } = main.target;
-    const needsOwners = settings.some(
-      (after, place) => safetySideBySide(settings[place - 1] ?? after, after, { rounds: 'elected' }) !== 'safe',
-    );
-    const isRolling = method !== 'log' && !isProcedure(method);
-    const warning = isRolling && needsOwners ? ' It is not for Raft, and that test can miss two leaders.' : '';
+    const warning =
+      this.#isRolling && needsOwners(settings) ? ' It is not for Raft, and that test can miss two leaders.' : '';
     return `The change was performed on the nodes, under faults, and undone, ${traitsOf(environment).where}.${warning}`;
   }
 }
