@@ -173,7 +173,8 @@ const jobsMs = 10_000;
 /** Simulates the services of `test`. The run's directory stays only if it fails, because the error names its logs. @throws UsageError */
 async function survey(given: PlannedTest, store: string): Promise<Survey> {
   const test = withoutNodes({ ...given, plan: Object.assign({ isSurvey: true }, given.plan) });
-  const run = createRun({ storeDirectory: store, plan: test.plan }, 'set-up', timeStamp(new Date()));
+  const { secrets } = test.system;
+  const run = createRun({ storeDirectory: store, plan: test.plan, secrets }, 'set-up', timeStamp(new Date()));
   const never = new AbortController().signal;
   await superviseRun(run, { ...test, stop: never, abandon: never, observe: () => undefined });
   const found = readJson(run.files.observations) as Survey;

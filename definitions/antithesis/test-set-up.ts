@@ -22,12 +22,13 @@ const readyTimeoutMs = 20_000;
 export async function testSetUp(run: StoredRun, execution: RunExecution): Promise<void> {
   const { plan, stop: signal, observe } = execution;
   const { directory } = run.files;
-  using services = new SetUpServices(plan.nodes, execution.system.secrets);
+  const { secrets } = execution.system;
+  using services = new SetUpServices(plan.nodes, secrets);
   observe({ kind: 'phase', phase: 'start' });
   await using started = await startSetUp(run, execution, services);
   const cluster = withJobs(started, services);
   const { clock } = cluster;
-  using recorder = new FileRecorder(run.files.history, clock, (op) => observe({ kind: 'op', op }), true);
+  using recorder = new FileRecorder(run.files.history, clock, (op) => observe({ kind: 'op', op }), true, secrets);
 
   observe({ kind: 'phase', phase: 'workload' });
   const rng = seededRng(plan.seed).fork('commands');

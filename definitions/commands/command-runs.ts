@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OpType } from '#checker';
+import type { Secrets } from '#foundation';
 import { exitText, storeText } from '#harness/stored';
 import type { Exit, Recorder } from '#interfaces';
 
@@ -25,9 +26,10 @@ export type RunnableCommand = Readonly<{
   }>;
 }>;
 
-/** `directory`: of the run. `recorder` gets each start as an operation. `variablesOf` is called for each start. */
+/** `directory`, `secrets`: of the run. `recorder` gets each start as an operation. `variablesOf` is called for each start. */
 export type CommandRunsParts<Command> = Readonly<{
   directory: string;
+  secrets?: Secrets;
   recorder?: Recorder;
   variablesOf?: (command: Command, number: string) => Variables;
 }>;
@@ -85,7 +87,7 @@ export class CommandRuns<Command extends RunnableCommand> {
 
   async #perform(command: Command, process: number, stop: AbortSignal): Promise<OpType> {
     const { service, template, name, path } = command;
-    const { recorder, variablesOf, directory } = this.#parts;
+    const { recorder, variablesOf, directory, secrets } = this.#parts;
     const number = String(++this.#count);
     const value: CommandValue = { template, output: `${outputFolder}/${number}-${name}.log` };
     this.lastOutput = value.output;
@@ -94,7 +96,7 @@ export class CommandRuns<Command extends RunnableCommand> {
     recorder?.record({ ...op, type: 'invoke', value });
     const variables = variablesOf?.(command, number) ?? {};
     const { exit, output } = await service.execute([path], variables, stop);
-    storeText(join(directory, value.output), output);
+    storeText(join(directory, value.output), output, { secrets });
     // The end of a container kills its commands. Unless a fault caused that end, the run reports it.
     const wentDown = exit !== null && 'signal' in exit && service.life?.()?.start !== start;
     const outcome =

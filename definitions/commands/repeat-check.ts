@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { type Op, pairOps } from '#checker';
-import { hiddenSecrets, type Secrets } from '#foundation';
+import type { Secrets } from '#foundation';
 import { PrivateFolder } from '#harness/cluster';
 import { opHider, storeText } from '#harness/stored';
 import type { CheckAttempts, CommandEnd, FinalCheckRequest } from '#interfaces';
@@ -31,7 +31,7 @@ export async function repeatCheck(
 ): Promise<CheckAttempts | null> {
   const { scriptOf, withinMs, secrets } = check;
   const suffix = trial === undefined ? '' : `-${trial}`;
-  const runs = new CommandRuns({ directory });
+  const runs = new CommandRuns({ directory, secrets });
   using history = trueHistory(join(directory, outputFolder, `history${suffix}.json`), ops, check);
   const nowMs = (): number => clock.nowNs() / 1e6;
   const startMs = nowMs();
@@ -92,9 +92,8 @@ async function attempt(
   let end: CommandEnd | null = null;
   const execute: RunnableCommand['service']['execute'] = async (_words, _variables, stop) => {
     const { exit, ...printed } = await runScript(script, secrets, AbortSignal.any([stop, over.signal]));
-    const [stdout, stderr] = [hiddenSecrets(printed.stdout, secrets), hiddenSecrets(printed.stderr, secrets)];
     if (!stop.aborted) end = { exit, ...printed };
-    return { exit: stop.aborted ? null : exit, output: `${stdout}${stderr}` };
+    return { exit: stop.aborted ? null : exit, output: printed.stdout + printed.stderr };
   };
   try {
     await Promise.race([

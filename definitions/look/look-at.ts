@@ -104,7 +104,7 @@ async function startOnce<Seen>(
   await environment.reach?.(test.system, stop);
   const purpose = look === 'settings' ? 'ask for their settings' : `settle what ${test.profile.source} leaves open`;
   say(`starting the services once, to ${purpose} ...`);
-  const run = createRun({ storeDirectory: store, plan }, 'looks', timeStamp(new Date()));
+  const run = createRun({ storeDirectory: store, plan, secrets: test.system.secrets }, 'looks', timeStamp(new Date()));
   const { directory, observations } = run.files;
   const execution = { ...test, plan, environment, stop, abandon: stop, observe: () => undefined };
   try {

@@ -1,19 +1,13 @@
 /** Only `harness/stored` writes into a store, because its door masks secrets. These are the other files that may write at all. */
 const writers: Readonly<Record<string, readonly string[]>> = {
   'the door, and what it is made of': ['harness/stored/', 'foundation/'],
-  'programs of their own, which cannot import the door': [
+  'the simulator, a program below the harness, which masks logs, captures and data with the functions of the door': [
     'simulator/',
+  ],
+  'programs that run as a node or beside it, and write into its own folder': [
     'cluster-node/adapters/',
     'harness/cluster/docker/holder/',
   ],
-  'logs, histories and the files of nodes, which are hidden piece by piece with all secrets of their run': [
-    'harness/cluster/compose/external-node.ts',
-    'harness/cluster/docker/saved-output.ts',
-    'harness/cluster/process/spawn-node.ts',
-    'harness/cluster/node-folders.ts',
-    'harness/run/clients/recorder.ts',
-  ],
-  'the list of runs, which appends to an open file what it has read from the store': ['harness/report/run-list.ts'],
   'files that the user names, and the terminal': [
     'checker/history/write-table.ts',
     'cli/explanation-files.ts',
@@ -27,7 +21,7 @@ const writers: Readonly<Record<string, readonly string[]>> = {
     'definitions/marks/kept-secrets.ts',
     'harness/search/export/',
   ],
-  'caches, private and temporary folders, sockets, and the disks of nodes': [
+  'caches, private and temporary folders, pipes, sockets, and the disks of nodes': [
     'cli/check-standard-input.ts',
     'harness/cluster/docker/builds/',
     'harness/cluster/docker/controller/consent.ts',
@@ -36,6 +30,7 @@ const writers: Readonly<Record<string, readonly string[]>> = {
     'harness/cluster/injectors/',
     'harness/cluster/left-overs/private-folder.ts',
     'harness/cluster/prepared-command.ts',
+    'harness/cluster/process/new-pipe.ts',
     'harness/cluster/process/socket-lookup.ts',
     'harness/cluster/simulated/debian-unpack.ts',
     'harness/cluster/user-cache.ts',
@@ -47,7 +42,7 @@ const writers: Readonly<Record<string, readonly string[]>> = {
 };
 
 const ofNode = /^(?:writeFile|appendFile|createWriteStream|copyFile|cp|writev?)(?:Sync)?$|^(?:promises|default)$/;
-const ofFoundation = /^(?:writeJson|replaceFile|(?:write|append)Essential|copyMasked(?:File)?|MaskedWriter)$/;
+const ofFoundation = /^(?:writeJson|replaceFile|(?:write|append)Essential|copyMasked(?:File)?|MaskedWriter|hiddenLog)$/;
 
 /** The ways in which a source file writes past the door, one line each. `path` is relative to the project's directory. */
 export function forbiddenWrites(path: string, source: string): readonly string[] {

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { copyMasked, dataSecrets, hasDataSecrets, makeFolder, type Secrets, storeFull } from '#foundation';
-import { NodeFiles } from '#harness/stored';
+import { hasDataSecrets, makeFolder, type Secrets, storeFull } from '#foundation';
+import { NodeFiles, storeFolder } from '#harness/stored';
 import { removeDisks } from './injectors/disk/node-disk.ts';
 import { PrivateFolder, privateParent } from './left-overs/private-folder.ts';
 
@@ -49,8 +49,7 @@ export class NodeFolders implements AsyncDisposable {
     await removeDisks(folder.path);
     if (full !== null) throw full;
     // Somebody may have deleted the store.
-    if (existsSync(runDirectory))
-      copyMasked(join(folder.path, 'nodes'), join(runDirectory, 'nodes'), dataSecrets(secrets));
+    if (existsSync(runDirectory)) storeFolder(join(folder.path, 'nodes'), join(runDirectory, 'nodes'), secrets);
   }
 
   get #privatePath(): string {

@@ -1,9 +1,9 @@
 /** `index.jsonl`, the list of the runs of a store. A reader goes on from the bookmark of the last one, so its work does not grow with the list. */
-import { appendFileSync, closeSync, existsSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
+import { closeSync, existsSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { VerdictKind } from '#checker';
 import { claimFolder, isObject, jsonOrNull, orElse } from '#foundation';
-import { storeEssential } from '#harness/stored';
+import { storeEssential, storeText } from '#harness/stored';
 import { cacheFolder, readCache, writeCache } from './index-cache.ts';
 
 /** A run in the list of its store: a line of `index.jsonl`. */
@@ -44,11 +44,12 @@ export function runListPath(store: string): string {
 /** Adds a run to the list. If another process replaces the list meanwhile, it is added again, because a repeated line does no harm. */
 export function appendRun(store: string, run: IndexedRun): void {
   for (;;) {
-    using list = openList(store, 'a+');
+    storeText(runListPath(store), '', { flag: 'a' });
+    using list = openList(store);
     const { size, ino } = fstatSync(list.fd);
     // A full disk may have left an incomplete line.
     const isTorn = size > 0 && bytesOf(list.fd, size - 1, size).toString() !== '\n';
-    appendFileSync(list.fd, `${isTorn ? '\n' : ''}${JSON.stringify(run)}\n`);
+    storeText(runListPath(store), `${isTorn ? '\n' : ''}${JSON.stringify(run)}\n`, { flag: 'a' });
     if (statSync(runListPath(store)).ino === ino) return;
   }
 }
@@ -65,7 +66,7 @@ export function latestRuns(store: string): readonly IndexedRun[] {
 
 /** Null: the bookmark is of no more use. */
 function readFrom(store: string, bookmark: Bookmark | null): readonly IndexedRun[] | null {
-  using list = openList(store, 'r');
+  using list = openList(store);
   const { size, ino } = fstatSync(list.fd);
   const signatureAt = (end: number): string => `${ino} ${bytesOf(list.fd, Math.max(0, end - 512), end).toString()}`;
   if (bookmark !== null && (size > bookmark.compactAtBytes || signatureAt(bookmark.bytes) !== bookmark.signature))
@@ -104,7 +105,7 @@ function readFrom(store: string, bookmark: Bookmark | null): readonly IndexedRun
 function compact(store: string): void {
   using claim = claimFolder(cacheFolder(store));
   if (claim === null) return;
-  using old = openList(store, 'r');
+  using old = openList(store);
   const { runs, bytes } = linesFrom(old.fd, 0);
   const existing = lastOfEach(runs).filter(({ directory }) => existsSync(`${store}/${directory}`));
   if (existing.length === runs.length) return;
@@ -134,7 +135,7 @@ function bytesOf(fd: number, start: number, end: number): Buffer {
   return buffer.subarray(0, readSync(fd, buffer, 0, buffer.length, start));
 }
 
-function openList(store: string, flags: 'r' | 'a+'): Disposable & Readonly<{ fd: number }> {
-  const fd = openSync(runListPath(store), flags);
+function openList(store: string): Disposable & Readonly<{ fd: number }> {
+  const fd = openSync(runListPath(store), 'r');
   return { fd, [Symbol.dispose]: () => closeSync(fd) };
 }

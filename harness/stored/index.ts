@@ -3,7 +3,7 @@
  *
  * Entry point: `openRun` for a new run, and `runFiles` for a stored one.
  *
- * Invariant: all writes into a store pass `store-door.ts`, which masks secrets. It needs no cluster, and its readers
+ * Invariant: all writes into a store pass `store-door.ts`, `stored-log.ts` or `stored-history.ts`, which mask secrets. It needs no cluster, and its readers
  * give today's types, with the help of `#upgrade`.
  */
 
@@ -53,7 +53,18 @@ export {
   simulationModel,
   simulationRecord,
 } from './simulation-record.ts';
-export { maskInStore, storeCopy, storeEssential, storeJson, storeStream, storeText, storeWhole } from './store-door.ts';
+export {
+  maskInStore,
+  storeCopy,
+  storeEssential,
+  storeFolder,
+  storeJson,
+  storeStream,
+  storeText,
+  storeWhole,
+} from './store-door.ts';
+export { StoredHistory } from './stored-history.ts';
+export { rewriteLog, type StampedLines, StoredLog } from './stored-log.ts';
 export {
   otherVersionText,
   planAsStored,

@@ -1,6 +1,6 @@
 /**
- * The one way into a store. Whoever takes a text from a node hides its secrets at once, because screens and fingerprints need that too. The
- * door masks what has still slipped through, and so only secrets that cannot be a word, a name or a number of ours.
+ * The one way into a store. In any file, it masks the secrets that cannot be a word, a name or a number of ours. A text of a node loses all
+ * secrets of its run: here with `secrets`, and in `stored-log.ts` and `stored-history.ts`.
  */
 import { copyFileSync, createWriteStream, writeFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
@@ -8,6 +8,8 @@ import { basename, dirname, resolve, sep } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import {
   appendEssential,
+  copyMasked,
+  dataSecrets,
   hiddenSecrets,
   maskSecrets,
   perRun,
@@ -22,9 +24,9 @@ type Content = string | NodeJS.ArrayBufferView;
 
 /**
  * `isExact`: it is written as it is, because a program reads it again and depends on each byte. Such are the inputs of a replay, which
- * have stand-ins, and logs and copies, which are hidden already. `flag`: as in `node:fs`.
+ * have stand-ins, and copies of stored files. `secrets`: it has no words of ours, so all of these are hidden. `flag`: as in `node:fs`.
  */
-type Writing = Readonly<{ isExact?: boolean; flag?: 'a' | 'wx' }>;
+type Writing = Readonly<{ isExact?: boolean; secrets?: Secrets | undefined; flag?: 'a' | 'wx' }>;
 
 /** The secrets of the runs that this thread has made, by their store. */
 const ofStores = perRun(() => new Map<string, Secrets>());
@@ -88,16 +90,27 @@ export async function storeStream(
   return pipeline(pieces(), createWriteStream(path, { flags: flag ?? 'w', mode }));
 }
 
-/** Copies a file that is stored already, or that `isPrivate` has let pass. For the files of a node, there is `copyMasked`. */
+/** Copies a file that is stored already, or that `isPrivate` has let pass. */
 export function storeCopy(from: string, path: string): void {
   copyFileSync(from, path);
+}
+
+/** Copies what nodes have written outside the store, with `*` for the secrets. @throws the error of a full disk */
+export function storeFolder(from: string, path: string, secrets: Secrets | undefined): void {
+  copyMasked(from, path, dataSecrets(secrets));
+}
+
+/** The mask for the texts of a file that stays open. */
+export function maskAt(path: string): (text: string) => string {
+  const secrets = secretsAt(path);
+  return (text) => (secrets === undefined ? text : hiddenSecrets(text, secrets));
 }
 
 /** A text gets the names of its secrets, and bytes get `*`. */
 function shown(path: string, content: string, how: Writing): string;
 function shown(path: string, content: Content, how: Writing): Content;
-function shown(path: string, content: Content, { isExact = false }: Writing): Content {
-  const secrets = isExact ? undefined : secretsAt(path);
+function shown(path: string, content: Content, how: Writing): Content {
+  const secrets = how.isExact === true ? undefined : (how.secrets ?? secretsAt(path));
   if (secrets === undefined) return content;
   if (typeof content === 'string') return hiddenSecrets(content, secrets);
   const bytes = Buffer.from(new Uint8Array(content.buffer, content.byteOffset, content.byteLength));

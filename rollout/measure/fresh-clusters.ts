@@ -85,7 +85,7 @@ export class FreshClusters {
     const never = new AbortController().signal;
     await environment.reach?.(test.system, never); // before the run has a directory
     const plan: ObservationPlan = { ...test.plan, ...changes, traits, scenario: 'availability' };
-    const run = openRun({ storeDirectory, plan, startedAt });
+    const run = openRun({ storeDirectory, plan, secrets: test.system.secrets, startedAt });
     const { directory } = run.files;
     this.directories.push(directory);
     this.#request.onCluster?.(directory);

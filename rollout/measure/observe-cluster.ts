@@ -63,7 +63,7 @@ export async function observeCluster(run: StoredRun, execution: ClusterObservati
     );
     const { nodes, roles, clock } = cluster;
     // Its history has only the faults, so the lag of the recorder does not matter.
-    using recorder = new FileRecorder(run.files.history, clock, () => undefined, true);
+    using recorder = new FileRecorder(run.files.history, clock, () => undefined, true, system.secrets);
     const addFault: AddFault = (fault) => new FaultActions({ cluster, recorder, signal }).add('measure', fault);
     const seen = { status: cluster.status.bind(cluster), unexpectedExits: () => cluster.unexpectedExits() };
     observed = new ObservedCluster({ nodes, roles, clock, addFault, ...seen }, load, signal, hasLeader);

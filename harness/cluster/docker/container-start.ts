@@ -2,7 +2,7 @@ import { chmod } from 'node:fs/promises';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { pack } from 'tar-stream';
-import { hiddenSecrets, type Secrets } from '#foundation';
+import type { Secrets } from '#foundation';
 import { NodeFiles, storeStream } from '#harness/stored';
 import type { ClusterNode, ContainerSetup, NodeStart, StartOccasion } from '#interfaces';
 import type { NewFolder } from './container-data.ts';
@@ -101,7 +101,7 @@ export async function writeScript(
   container: Docker.Container,
   { secrets, files, script }: Readonly<{ secrets: Secrets; files: NodeFiles; script: string }>,
 ): Promise<void> {
-  await storeStream(join(files.directory, scriptName), hiddenSecrets(`${script}\n`, secrets), { isExact: true });
+  await storeStream(join(files.directory, scriptName), `${script}\n`, { secrets });
   if (hasSecrets(secrets)) return copyFiles(container, { [privateScript]: `${script}\n` });
   await storeStream(files.log, '', { flag: 'a' });
   await chmod(files.log, 0o666);

@@ -1,11 +1,11 @@
-import { constants, open } from 'node:fs/promises';
 import { StringDecoder } from 'node:string_decoder';
 import type Docker from 'dockerode';
 import { BegunLine, type Secrets } from '#foundation';
+import { rewriteLog, type StampedLines } from '#harness/stored';
 import { type LogMark } from '#interfaces';
 import { unlessRefused } from './engine.ts';
 import { framedOutput } from './framed-output.ts';
-import { logText, type StampedLines, withoutStamp } from './stamped-lines.ts';
+import { withoutStamp } from './stamped-lines.ts';
 
 const headerBytes = 8;
 const saveTimeoutMs = 600_000;
@@ -13,7 +13,7 @@ const saveTimeoutMs = 600_000;
 /** `since`: the Unix time in seconds before which output is left out (default: 0). `hasTerminal`: as the container was created (default: false). */
 type OutputSource = Readonly<{ since?: number; hasTerminal?: boolean }>;
 
-/** Copies the output that the engine keeps for the containers of a node to the node's log. Secrets are hidden before anything is written. */
+/** Copies the output that the engine keeps for the containers of a node to the node's log. */
 export class SavedOutput {
   readonly #path: string;
   readonly #secrets: Secrets;
@@ -42,23 +42,13 @@ export class SavedOutput {
     return saved;
   }
 
-  /** Writes over the previous copy instead of emptying the file first, because others may be reading it. */
   async #write(container: Docker.Container, { since = 0, hasTerminal = false }: OutputSource): Promise<void> {
     const stream = await outputStream(container, since);
     const output = hasTerminal ? framedOutput(stream) : stream;
     const before = this.#latest.id === container.id ? this.#latest.before : this.#latest.marks;
     const marks = [...before];
-    const file = await open(this.#path, constants.O_WRONLY | constants.O_CREAT);
-    try {
-      let atBytes = before.at(-1)?.[0] ?? 0;
-      for await (const lines of wholeLines(output, this.#secrets)) {
-        atBytes += (await file.write(logText(lines, this.#secrets, marks, this.#path), atBytes)).bytesWritten;
-      }
-      await file.truncate(atBytes);
-      this.#latest = { id: container.id, before, marks };
-    } finally {
-      await file.close();
-    }
+    await rewriteLog(this.#path, wholeLines(output, this.#secrets), { secrets: this.#secrets, marks });
+    this.#latest = { id: container.id, before, marks };
   }
 }
 

@@ -164,7 +164,7 @@ export class PodDriver implements NodeDriver {
     }
     this.#hasStarted = true;
     if (typeof script === 'string') {
-      await storeStream(join(this.files.directory, 'start.sh'), hiddenSecrets(`${script}\n`, this.#parts.secrets));
+      await storeStream(join(this.files.directory, 'start.sh'), `${script}\n`, { secrets: this.#parts.secrets });
       await this.#holder.write(startScript, `${script}\n`);
     }
     await this.serverClocks?.watch({ file: 'cgroup', text: await this.#holder.ask({ kind: 'cgroup', container }) });

@@ -1,10 +1,12 @@
-import { type ChildProcess, execFileSync, type StdioOptions, spawn } from 'node:child_process';
-import { appendFileSync, closeSync, constants, openSync, rmSync } from 'node:fs';
-import { Socket } from 'node:net';
+import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process';
+import { closeSync } from 'node:fs';
+import type { Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
-import { BegunLine, hiddenLog, OperatingError, type Secrets } from '#foundation';
+import { OperatingError, type Secrets } from '#foundation';
+import { StoredLog } from '#harness/stored';
 import type { Command, Exit, LineRouter } from '#interfaces';
 import { logSizeBytes, readLogFrom } from '../log-file.ts';
+import { newPipe } from './new-pipe.ts';
 
 export type SpawnRequest = Command &
   Readonly<{
@@ -49,12 +51,13 @@ export async function spawnNode({
   isGroup = false,
   router,
 }: SpawnRequest): Promise<SpawnedNode> {
-  closeSync(openSync(logPath, 'a'));
+  const stored = new StoredLog(logPath, secrets);
   const logStartBytes = await logSizeBytes(logPath);
   const pipes = router === undefined ? null : { input: newPipe(logPath, 'write'), output: newPipe(logPath, 'read') };
   // A script that writes to /dev/stderr would empty a file.
-  const filter = Object.keys(secrets).length === 0 && pipes === null ? null : secretFilter(logPath, secrets);
-  const log = filter?.descriptor ?? openSync(logPath, 'a');
+  const direct = pipes === null ? stored.openDirectly() : null;
+  const { descriptor: log, drained } =
+    direct === null ? pipeTo(stored, logPath) : { descriptor: direct, drained: null };
   const stdio: StdioOptions = [pipes?.input.descriptor ?? 'ignore', pipes?.output.descriptor ?? log, log];
   const child = spawn(file, args, { env: { ...process.env, ...env }, stdio, detached: true });
   const failure = new Promise<Error>((resolve) => child.on('error', resolve));
@@ -76,7 +79,7 @@ export async function spawnNode({
     (await readLogFrom(logPath, logStartBytes)).split('\n').slice(0, -1);
   const signal = (name: NodeJS.Signals): void => void (isGroup ? signalProcess(-pid, name) : child.kill(name));
   const logged = exited.then(() =>
-    filter === null ? undefined : Promise.race([filter.drained, delay(drainMs, undefined, { ref: false })]),
+    drained === null ? undefined : Promise.race([drained, delay(drainMs, undefined, { ref: false })]),
   );
   return { pid, signal, exited, logged, lines };
 }
@@ -100,22 +103,6 @@ function attach(
   });
 }
 
-/**
- * A real pipe, because programs cannot open `/dev/stdin` or `/dev/stdout` on a socket. `use`: what we do with `socket`. The caller gives
- * `descriptor` to a process and closes it.
- */
-function newPipe(logPath: string, use: 'read' | 'write'): Readonly<{ socket: Socket; descriptor: number }> {
-  const path = `${logPath}.pipe`;
-  execFileSync('mkfifo', ['-m', '600', path]);
-  const both = openSync(path, constants.O_RDWR); // so no other opening waits
-  const [reader, writer] = [openSync(path, 'r'), openSync(path, 'w')];
-  closeSync(both);
-  rmSync(path);
-  return use === 'read'
-    ? { socket: new Socket({ fd: reader, writable: false }), descriptor: writer }
-    : { socket: new Socket({ fd: writer, readable: false }), descriptor: reader };
-}
-
 /** Does nothing if the process has ended. A negative pid names a group, which keeps its id as long as one of its processes is alive. */
 export function signalProcess(pid: number, name: NodeJS.Signals): void {
   try {
@@ -125,24 +112,19 @@ export function signalProcess(pid: number, name: NodeJS.Signals): void {
   }
 }
 
-/**
- * A pipe whose output is appended to a log, line by line and without secrets. The caller gives `descriptor` to a process and closes it.
- * `drained` resolves when all writers have closed it.
- */
-function secretFilter(logPath: string, secrets: Secrets): Readonly<{ descriptor: number; drained: Promise<void> }> {
+/** A pipe into a log. The caller gives `descriptor` to a process and closes it. `drained` resolves when all writers have closed it. */
+function pipeTo(log: StoredLog, logPath: string): Readonly<{ descriptor: number; drained: Promise<void> }> {
   const { socket: input, descriptor } = newPipe(logPath, 'read');
-  const begun = new BegunLine(secrets);
-  const write = (text: string): void => {
+  const write = (bytes?: Buffer): void => {
     try {
-      appendFileSync(logPath, hiddenLog(text, secrets, logPath));
+      if (bytes === undefined) log.end('');
+      else log.add(bytes);
     } catch (error) {
       input.destroy(error as Error); // the node then sees a broken pipe, as it would see a full disk
     }
   };
   const { promise: drained, resolve } = Promise.withResolvers<void>();
-  input.setEncoding('utf8').unref();
-  input.on('data', (chunk: string) => write(begun.add(chunk)));
-  input.on('end', () => write(begun.end()));
+  input.unref().on('data', write).on('end', write);
   input.on('error', () => undefined); // `close` follows every error
   input.on('close', () => resolve());
   return { descriptor, drained };
