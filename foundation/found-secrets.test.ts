@@ -34,7 +34,7 @@ test.each([
   ['HOST_AUTH', 'scram-sha-256', undefined],
   ['BYPASS', 'everything', undefined],
 ])('%s=%s is %s', (name, value, kind) => {
-  const found = among({ [name]: value }, { names: ['warehouse-1'], rules: ['log is corrupted'] });
+  const found = among({ [name]: value }, { names: ['warehouse-1'], choices: ['corrupted'] });
   expect(found[name]?.kind).toBe(kind);
 });
 
@@ -47,7 +47,7 @@ test.each([
   ['1', 'try 1 with password=1', 'try 1 with password=[login]'],
   ['\n', 'text', 'text'],
 ])('what Compose declares is hidden, whatever it looks like: %j', (value, text, expected) => {
-  expect(hiddenSecrets(text, among({}, { declared: [['login', value]], rules: ['is corrupted'] }))).toBe(expected);
+  expect(hiddenSecrets(text, among({}, { declared: [['login', value]], choices: ['corrupted'] }))).toBe(expected);
 });
 
 test('a secret may be one very long line', () => {

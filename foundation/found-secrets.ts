@@ -5,7 +5,7 @@ import type { FoundSecret } from './secret-spans.ts';
 
 /**
  * `texts`: commands, URLs and definitions. `configurations`: files with settings, and shell scripts. `programs`: other source code.
- * `names`: those of nodes, services and images. `rules`: texts that are searched in the output, such as alarms. `taken`: the secrets that
+ * `names`: those of nodes, services and images. `choices`: the values among which settings choose. `taken`: the secrets that
  * the definition declares. `declared`: those that Compose declares, which count whatever they look like.
  */
 export type SecretSources = Readonly<{
@@ -15,7 +15,7 @@ export type SecretSources = Readonly<{
   configurations?: readonly string[];
   programs?: readonly string[];
   names?: readonly string[];
-  rules?: readonly string[];
+  choices?: readonly string[];
   taken?: Readonly<Record<string, string>>;
 }>;
 
@@ -49,7 +49,7 @@ const credentialName =
 
 /** The secrets among the variables and in the texts, by name. A name that two values have gets a number. */
 export function foundSecrets(sources: SecretSources): Readonly<Record<string, FoundSecret>> {
-  const { variables, texts = [], configurations = [], programs = [], rules = [], taken = {} } = sources;
+  const { variables, texts = [], configurations = [], programs = [], choices = [], taken = {} } = sources;
   const declared = (sources.declared ?? []).flatMap(withShortLines);
   const named = variables.flatMap(([name, value]) => (nameOfName.test(name) ? value : []));
   const files = [...configurations, ...programs.map(literalsOf)];
@@ -77,8 +77,8 @@ export function foundSecrets(sources: SecretSources): Readonly<Record<string, Fo
   const values = new Set(Object.values(taken));
   for (const [given, value] of candidates) {
     const isDeclared = declared.some(([, one]) => one === value);
-    // A value that stands in a rule is a word of the program.
-    if (values.has(value) || (!isDeclared && rules.some((rule) => rule.includes(value)))) continue;
+    // A value that stands among the choices is a word of the program.
+    if (values.has(value) || (!isDeclared && choices.some((choice) => choice.includes(value)))) continue;
     values.add(value);
     const first = given.replaceAll(/[^\w.-]/g, '_');
     let name = first;

@@ -1,14 +1,14 @@
 /** Finds the files that a definition names, because nodes print their configuration. */
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve } from 'node:path';
-import { orElse, type SecretSources, secretFileBytesMax, type Variable } from '#foundation';
+import { orElse, type SecretSources, type Variable } from '#foundation';
+import { isProgram, searchedText } from './searched-text.ts';
 
 export type FileSources = Required<Pick<SecretSources, 'variables' | 'configurations' | 'programs'>>;
 
 /** The values that a placeholder in a path may have, by its name. */
 type Placeholders = Readonly<Record<string, readonly string[]>>;
 
-const program = /\.(?:[cm]?[jt]s|py|rb|go|rs|c|cc|cpp|h|java|kt|scala|clj|exs?|erl|php|pl|lua|cs)$/i;
 const configuration = /\.(?:conf|cnf|cfg|ini|toml|properties|xml|acl|env|ya?ml|json)$/i;
 /** Folders of the machine, and documents. */
 const foreign = /^\/(?:usr|s?bin|lib\w*|proc|sys|dev)\/|^\/etc\/passwd$|\.(?:md|html)$|[/.-]lock(?:\.\w+)?$/;
@@ -37,14 +37,15 @@ export function namedFiles(
     }
   };
   const read = (path: string, wordBefore: string, depth: number): void => {
-    const content = seen.has(path) || foreign.test(path) ? '' : textOf(path);
+    const content = seen.has(path) || foreign.test(path) ? '' : searchedText(path);
     // The project itself has the definition and its tests, which are no settings of a node.
     const isOwnFolder = depth === 1 && !seen.has(path) && path.startsWith(join(resolve(folder), '/'));
     seen.add(path);
     if (isOwnFolder && saysSettings.test(`${wordBefore} ${basename(path)}`))
       configurations.push(...configurationsIn(path));
+    if (isOwnFolder && content === '') configurations.push(searchedText(join(path, 'Dockerfile')));
     if (content === '') return;
-    if (program.test(path) || /^#!(?!.*sh\b)/.test(content)) return void programs.push(content);
+    if (isProgram(path, content)) return void programs.push(content);
     configurations.push(content);
     const name = [basename(path, extname(path)), wordBefore].find((one) => saysPassword.test(one));
     if (name !== undefined && /^\S+\s*$/.test(content))
@@ -58,7 +59,7 @@ export function namedFiles(
 /** The texts of the configurations directly in a folder that a service mounts. */
 export function configurationsIn(folder: string): readonly string[] {
   const names = orElse(() => readdirSync(folder), []).filter((name) => configuration.test(name) && !foreign.test(name));
-  return names.toSorted().map((name) => textOf(join(folder, name)));
+  return names.toSorted().map((name) => searchedText(join(folder, name)));
 }
 
 function filled(word: string, placeholders: Placeholders): readonly string[] {
@@ -67,13 +68,4 @@ function filled(word: string, placeholders: Placeholders): readonly string[] {
       word.includes(`{${name}}`) ? words.flatMap((one) => values.map((by) => one.split(`{${name}}`).join(by))) : words,
     [word],
   );
-}
-
-/** Empty unless it is a text file of the size of a configuration. */
-function textOf(path: string): string {
-  return orElse(() => {
-    const status = statSync(path, { throwIfNoEntry: false });
-    const bytes = status?.isFile() === true && status.size <= secretFileBytesMax ? readFileSync(path) : null;
-    return bytes === null || bytes.includes(0) ? '' : bytes.toString();
-  }, '');
 }

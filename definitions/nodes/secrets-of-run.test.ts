@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { hiddenSecrets } from '#foundation';
 import { testFolder } from '#foundation/testing';
 import { definitionIn } from '../definition-file.ts';
@@ -35,4 +35,18 @@ test('passwords are found in a definition, and in the files that it leads to', a
   const secrets = secretsOfRun(loaded, { set: {}, nodes: ['n1', 'n2'] });
   const words = ['is-inline', 'behind-script', 'of-second-node', 'whole-file', 'beside-it', 'never-named', 'true'];
   expect(words.filter((word) => hiddenSecrets(word, secrets) === word)).toEqual(['never-named', 'true']);
+});
+
+test.each([
+  ['alarms', 'open-4711-sesame', { settings: { password: 'open-4711-sesame' } }, true],
+  ['allowedAlarms', 'open-4711-sesame', { secrets: ['SHOP_LOGIN'] }, true],
+  ['alarms', 'postgres', { secrets: ['SHOP_LOGIN'] }, false],
+])('whether "%s" is refused with the secret %s of %j: %s', (key, value, keys, isRefused) => {
+  vi.stubEnv('SHOP_LOGIN', value);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const definition = { ready: async () => true, workloads: {}, ...keys, [key]: [`no ${value}`] };
+  const loaded = { name: 'kv', source: 'kv.yaml', definition };
+  const collect = (): unknown => secretsOfRun(loaded, { set: {}, nodes: ['n1'] });
+  if (isRefused) expect(collect).toThrow(`"${key}" has the value of the secret`);
+  else expect(collect).not.toThrow();
 });

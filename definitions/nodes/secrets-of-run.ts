@@ -21,6 +21,7 @@ import { declaredRoles } from '../roles/declared-roles.ts';
 import { configurationsIn, namedFiles } from './named-files.ts';
 import { externalNodes } from './node-origins.ts';
 import { sampleLaunch } from './sample-launch.ts';
+import { searchedText } from './searched-text.ts';
 import { readSecrets } from './secrets.ts';
 import { keepForStandIns, plainSettings } from './stored-settings.ts';
 import { defaultSettings } from './versions.ts';
@@ -41,7 +42,7 @@ type RunSources = Readonly<{
 
 /**
  * The secrets of a run that its definition does not declare. `set`: the values of `--set`. `composed`: the result of `composeSources`.
- * @throws UsageError when a declared one is not set
+ * @throws UsageError when a declared one is not set, or a secret would enter the plan
  */
 export function secretsOfRun(
   { name, source, definition, isBundled = false }: LoadedDefinition,
@@ -49,7 +50,7 @@ export function secretsOfRun(
 ): Secrets {
   const { alarms = [], allowedAlarms = [], allowedAssertions = [], leaderLog = '', choices = {} } = definition;
   const defaults = defaultSettings(definition);
-  const text = isBundled ? '' : smallText(source);
+  const text = isBundled ? '' : searchedText(source);
   // The passwords of a bundled system are no secrets.
   const roles = isBundled ? [] : declaredRoles(definition);
   const launches = roles.flatMap((role) =>
@@ -68,6 +69,8 @@ export function secretsOfRun(
   const naming = isBundled ? [] : [text, ...settings.map(([, value]) => value), ...own.texts];
   const named = namedFiles(naming, dirname(source), { placeholders, known: [source] });
   const isModule = !/\.(?:ya?ml|json)$/i.test(source);
+  const names = [name, ...nodes, ...(composed?.names ?? []), ...roles.map((role) => role.definition.image ?? '')];
+  const taken = readSecrets(name, definition);
   const found = foundSecrets({
     variables: [
       ...(composed?.variables ?? []),
@@ -81,10 +84,20 @@ export function secretsOfRun(
     texts: [...(composed?.texts ?? []), ...own.texts, text],
     configurations: [...(composed?.configurations ?? []), ...(isModule ? [] : [text]), ...named.configurations],
     programs: [...(composed?.programs ?? []), ...named.programs],
-    names: [name, ...nodes, ...(composed?.names ?? []), ...roles.map((role) => role.definition.image ?? '')],
-    rules: [alarms, allowedAlarms, allowedAssertions, leaderLog, ...Object.values(choices)].flat().map(String),
-    taken: readSecrets(name, definition),
+    names,
+    choices: Object.values(choices).flat().map(String),
+    taken,
   });
+  const declared = foundSecrets({ variables: [], declared: Object.entries(taken), names });
+  for (const [key, rules] of Object.entries({ alarms, allowedAlarms, allowedAssertions, leaderLog })) {
+    const [quoted] = Object.entries({ ...found, ...declared }).filter(
+      ([, { kind, value }]) => kind === 'rare' && [rules].flat().some((rule) => String(rule).includes(value)),
+    );
+    if (quoted !== undefined)
+      throw new UsageError(
+        `${name}: "${key}" has the value of the secret ${quoted[0]}, and each run stores that key. Use only the words around the secret.`,
+      );
+  }
   // The first name of a value is shown. With another one than in the tested build, an old alarm would have other words and look new.
   const secrets = { ...ofTested, ...found };
   keepForStandIns(text, secrets);
@@ -101,7 +114,7 @@ export async function composeSources(name: string, definition: SystemDefinition)
 /** The same for a project alone. `taken`: the declared secrets. @throws UsageError */
 export async function projectSources(source: ProjectSource, taken: Settings = {}): Promise<SecretSources> {
   const variablesOf = (paths: readonly string[]): readonly Variable[] =>
-    namedVariables(paths.map(smallText).join('\n'), dirname(paths[0] ?? '.'));
+    namedVariables(paths.map(searchedText).join('\n'), dirname(paths[0] ?? '.'));
   // Compose may quote a value in an error.
   const project = await readProject(source, {
     ...foundSecrets({ variables: variablesOf(source.compose), taken }),

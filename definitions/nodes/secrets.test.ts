@@ -60,3 +60,8 @@ test('an unset secret is reported before anything starts', () => {
   delete process.env[variable];
   expect(leaky).toThrow(`leaky needs the secret ${variable}, but it is not set in the environment.`);
 });
+
+test.each(['x', '07', '47110'])('the secret %s is refused, because it cannot be hidden', (value) => {
+  process.env[variable] = value;
+  expect(leaky).toThrow(`the secret ${variable} is one character or a number of fewer than 6 digits`);
+});

@@ -1,18 +1,24 @@
-import { declaredSecrets, hiddenSecrets, type Secrets, UsageError } from '#foundation';
+import { declaredSecrets, hiddenSecrets, isInAnyText, type Secrets, UsageError } from '#foundation';
+import { secretNumberLengthMin } from '#harness/stored';
 import type { Settings, SystemDefinition } from '../definition.ts';
 import { replacedInShell } from './shell-words.ts';
 
 const excerptLengthMax = 200;
 
-/** The values of a definition's secrets, from the environment of this program. @throws UsageError for one that is not set */
+/** The values of a definition's secrets, from the environment of this program. @throws UsageError for one that is not set, or cannot be hidden */
 export function readSecrets(name: string, { secrets = [] }: Pick<SystemDefinition, 'secrets'>): Settings {
   return Object.fromEntries(
     secrets.map((variable) => {
       const value = process.env[variable];
-      if (value !== undefined && value !== '') return [variable, value];
-      throw new UsageError(
-        `${name} needs the secret ${variable}, but it is not set in the environment. Run "export ${variable}=..." first.`,
-      );
+      if (value === undefined || value === '')
+        throw new UsageError(
+          `${name} needs the secret ${variable}, but it is not set in the environment. Run "export ${variable}=..." first.`,
+        );
+      if (isInAnyText(value) || (String(Number(value)) === value && value.length < secretNumberLengthMin))
+        throw new UsageError(
+          `${name}: the secret ${variable} is one character or a number of fewer than ${secretNumberLengthMin} digits, which runs write by chance, so it cannot be hidden. Choose a longer one, or move it to "settings" if it is not secret.`,
+        );
+      return [variable, value];
     }),
   );
 }

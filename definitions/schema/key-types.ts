@@ -156,9 +156,8 @@ export type DefinitionData = Readonly<{
    * Environment variables that nodes and clients get, and that are never stored. Each is a placeholder, also in base64 as
    * `{NAME|base64}`. The functions of a module find them among the settings. In a shell command, the placeholder becomes a reference
    * to the variable, so the stored command does not contain the value. Such a secret is hidden in logs, reports and data. In texts, so
-   * are any 8 consecutive characters of it. One character or two digits are hidden only as a password. If it has fewer than 4
-   * characters, it stays in the history, because a correct value may contain it by chance. The command of `eventually` gets the true
-   * responses. If Ballotproof itself is killed during a Docker run with secrets, that run has no `node.log`.
+   * are any 8 consecutive characters of it. The command of `eventually` gets the true responses. If Ballotproof itself is killed
+   * during a Docker run with secrets, that run has no `node.log`.
    */
   secrets?: readonly string[];
   /**

@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HistoryVerdict, Op } from '#checker';
 import { cutSecrets, hiddenSecrets, isObject, orElse, readJson, type Secrets } from '#foundation';
-import { opHider, type RunFiles, storeJson, valueSecrets } from '#harness/stored';
+import { hiddenNumber, opHider, type RunFiles, storeJson, valueSecrets } from '#harness/stored';
 import type { RunFacts } from './run-facts.ts';
 
 /** The values of a run that its history has in another form. They are only in memory. */
@@ -84,6 +84,7 @@ export function hiddenInResult<Result>(result: Result, secrets: Secrets): Result
   const [inTexts, inKeys] = [cutSecrets(secrets), valueSecrets(secrets)];
   const hidden = (value: unknown, isData: boolean): unknown => {
     if (typeof value === 'string') return hiddenSecrets(value, inTexts);
+    if (typeof value === 'number') return hiddenNumber(value, inKeys);
     if (Array.isArray(value)) return value.map((part) => hidden(part, isData));
     if (!isObject(value)) return value;
     const entries = Object.entries(value).map(([key, part]) => {

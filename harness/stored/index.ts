@@ -22,7 +22,7 @@ export { type LeaderSpan, LeaderSpans, leaderIn } from './leader-spans.ts';
 export { LogLines, lineBytesMax } from './log-lines.ts';
 export { makeStore, triesFolder } from './make-store.ts';
 export { NodeFiles } from './node-files.ts';
-export { opHider, valueSecrets } from './op-hider.ts';
+export { hiddenNumber, opHider, secretNumberLengthMin, valueSecrets } from './op-hider.ts';
 export { readCosts } from './read-costs.ts';
 export { readScenes } from './read-scenes.ts';
 export { readSteps } from './read-steps.ts';

@@ -1,8 +1,8 @@
 import type { Op } from '#checker';
 import { hiddenSecrets, type Secrets, secretPartLength } from '#foundation';
 
-/** A shorter secret is a value of most workloads by chance. */
-const lengthMin = 4;
+/** A shorter number is a value of most workloads by chance, and the gap among its neighbours would show it. */
+export const secretNumberLengthMin = 6;
 
 /**
  * Returns a function that gives an operation as it is stored; the same object if nothing changes. A secret becomes the same text in what is
@@ -13,6 +13,7 @@ export function opHider(all: Secrets = {}): (op: Op) => Op {
   if (Object.keys(secrets).length === 0) return (op) => op;
   const hidden = (value: unknown): unknown => {
     if (typeof value === 'string') return hiddenSecrets(value, secrets);
+    if (typeof value === 'number') return hiddenNumber(value, secrets);
     if (Array.isArray(value)) return value.map(hidden);
     return typeof value === 'object' && value !== null
       ? Object.fromEntries(Object.entries(value).map((entry) => entry.map(hidden)))
@@ -20,18 +21,22 @@ export function opHider(all: Secrets = {}): (op: Op) => Op {
   };
   return (op) => {
     const text = op.process === 'nemesis' ? '' : (JSON.stringify(op.value) ?? '');
-    return hiddenSecrets(text, secrets) === text ? op : { ...op, value: hidden(JSON.parse(text)) };
+    if (hiddenSecrets(text, secrets) === text) return op;
+    const value = hidden(JSON.parse(text));
+    return JSON.stringify(value) === text ? op : { ...op, value };
   };
 }
 
-/** The secrets that are hidden in the values of operations. A short one has to be declared, and to stand as a word. */
+/** A number that is a secret as a whole becomes its name. `secrets`: the result of `valueSecrets`. */
+export function hiddenNumber(value: number, secrets: Secrets): number | string {
+  const text = String(value);
+  const hidden = text.length < secretNumberLengthMin ? text : hiddenSecrets(text, secrets);
+  return /^\[[^[]*\]$/.test(hidden) ? hidden : value;
+}
+
+/** The secrets as they are hidden in the values of operations. There, a short declared one has to stand as a word. */
 export function valueSecrets(secrets: Secrets = {}): Secrets {
-  const entries = Object.entries(secrets).flatMap(([name, given]): (readonly [string, Secrets[string]])[] => {
-    if (typeof given === 'string' && given.length >= secretPartLength) return [[name, given]];
-    const secret = typeof given === 'string' ? ({ value: given, kind: 'short', isDeclared: true } as const) : given;
-    return secret.kind === 'rare' || (secret.isDeclared === true && secret.value.length >= lengthMin)
-      ? [[name, secret]]
-      : [];
-  });
-  return Object.fromEntries(entries);
+  const inValues = (value: Secrets[string]): Secrets[string] =>
+    typeof value === 'string' && value.length < secretPartLength ? { value, kind: 'short', isDeclared: true } : value;
+  return Object.fromEntries(Object.entries(secrets).map(([name, secret]) => [name, inValues(secret)]));
 }
