@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
-import { foundSecrets, orElse, secretFileBytesMax, UsageError } from '#foundation';
+import { foundSecrets, orElse, perRun, secretFileBytesMax, UsageError } from '#foundation';
 
 const program = /\.(?:[cm]?[jt]s|py|rb|go|rs|c|cc|cpp|h|java|kt|scala|clj|exs?|erl|php|pl|lua|cs)$/i;
 /** One of these stands before or beside each secret that a file can show. */
@@ -12,7 +12,7 @@ const around = { before: 256, after: 1024 } as const;
 const passagesMax = 2000;
 
 /** By path. A command asks for the same file in each run. */
-const ofLargeFiles = new Map<string, Readonly<{ version: string; text: string }>>();
+const ofLargeFiles = perRun(() => new Map<string, Readonly<{ version: string; text: string }>>());
 
 /**
  * The text of a file in which secrets are searched. Of a large one, these are only the passages that have one. Empty if it is no text file.
@@ -23,9 +23,9 @@ export function searchedText(path: string): string {
   if (status?.isFile() !== true) return '';
   if (status.size <= secretFileBytesMax) return orElse(() => [...piecesOf(path)].join(''), '');
   const version = `${status.size} ${status.ctimeMs}`;
-  const known = ofLargeFiles.get(path);
+  const known = ofLargeFiles().get(path);
   const text = known?.version === version ? known.text : secretPassages(path);
-  ofLargeFiles.set(path, { version, text });
+  ofLargeFiles().set(path, { version, text });
   return text;
 }
 

@@ -9,6 +9,7 @@
 
 export { AnswerFolder, type AnswerPlace } from './adapters/answer-folder.ts';
 export { LogTimer, readLogTimes } from './adapters/log-times.ts';
+export { rewriteLog, type StampedLines, StoredLog } from './adapters/stored-log.ts';
 export {
   bundledYaml,
   type DefinitionPaths,
@@ -64,7 +65,6 @@ export {
   storeWhole,
 } from './store-door.ts';
 export { StoredHistory } from './stored-history.ts';
-export { rewriteLog, type StampedLines, StoredLog } from './stored-log.ts';
 export {
   otherVersionText,
   planAsStored,
