@@ -3,12 +3,13 @@
  *
  * Entry point: `openRun` for a new run, and `runFiles` for a stored one.
  *
- * Invariant: all writes into a store pass `store-door.ts`, which masks secrets. It needs no cluster, and its readers
+ * Invariant: all writes into a store pass `store-door.ts`, `stored-log.ts` or `stored-history.ts`, which mask secrets. It needs no cluster, and its readers
  * give today's types, with the help of `#upgrade`.
  */
 
 export { AnswerFolder, type AnswerPlace } from './adapters/answer-folder.ts';
 export { LogTimer, readLogTimes } from './adapters/log-times.ts';
+export { rewriteLog, type StampedLines, StoredLog } from './adapters/stored-log.ts';
 export {
   bundledYaml,
   type DefinitionPaths,
@@ -22,7 +23,7 @@ export { type LeaderSpan, LeaderSpans, leaderIn } from './leader-spans.ts';
 export { LogLines, lineBytesMax } from './log-lines.ts';
 export { makeStore, triesFolder } from './make-store.ts';
 export { NodeFiles } from './node-files.ts';
-export { opHider, valueSecrets } from './op-hider.ts';
+export { hiddenNumber, opHider, secretNumberLengthMin, valueSecrets } from './op-hider.ts';
 export { readCosts } from './read-costs.ts';
 export { readScenes } from './read-scenes.ts';
 export { readSteps } from './read-steps.ts';
@@ -53,7 +54,17 @@ export {
   simulationModel,
   simulationRecord,
 } from './simulation-record.ts';
-export { maskInStore, storeCopy, storeEssential, storeJson, storeStream, storeText, storeWhole } from './store-door.ts';
+export {
+  maskInStore,
+  storeCopy,
+  storeEssential,
+  storeFolder,
+  storeJson,
+  storeStream,
+  storeText,
+  storeWhole,
+} from './store-door.ts';
+export { StoredHistory } from './stored-history.ts';
 export {
   otherVersionText,
   planAsStored,
