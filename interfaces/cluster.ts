@@ -145,9 +145,15 @@ export type CollectedNode = Readonly<{
 
 /**
  * The real paths that the processes of a node were seen to run. `started`: the programs and scripts of those that serve. `loaded`: also their
- * libraries, and those of their helpers. `words`: a hash of their arguments; null: they hide these, or run a copy in the node's directory.
+ * libraries, and those of their helpers. `words`: a hash of their arguments; null: they run a copy in the node's directory. `hasTitle`: one has
+ * overwritten its arguments (default: false). A container shows only its `words`.
  */
-export type RunningCode = Readonly<Record<'started' | 'loaded', readonly string[]> & { words: string | null }>;
+export type RunningCode = Readonly<
+  Record<'started' | 'loaded', readonly string[]> & { words: string | null; hasTitle?: true }
+>;
+
+/** The servers of two builds. `alike`: they had the same arguments. `titled`: so it seems, but some have overwritten theirs. `other`: neither was seen. */
+export type SeenServers = 'alike' | 'titled' | 'other';
 
 /**
  * Something that a node has just done. `write`: it has acknowledged one to a client. `leader-line`: it has logged the text of `leaderLog`.

@@ -28,6 +28,7 @@ import type {
 import type { Link, LinkCounts } from '#nemesis';
 import type { Hold, HoldLimits, HoldSummary, SitesQuestion } from './holds/site-list.ts';
 import type { Sysctls } from './network/sysctls.ts';
+import type { StartedProgram } from './processes/launches.ts';
 import type { UserFolders } from './user-folders.ts';
 
 /** The first line of a run in the supervisor's standard input. A later line `stop` ends the workload; the end of the input ends everything. */
@@ -225,6 +226,10 @@ export type SimulationEnd = Readonly<{
   seen?: readonly string[];
   /** Only with `listsSeen`: those of `files` that nodes have read, and not only clients. */
   nodeFiles?: readonly string[];
+  /** Only with `listsSeen`: those of `nodeFiles` that servers have read, and those of all programs except the launchers of servers. */
+  serverFiles?: Readonly<Record<'ofServers' | 'withHelpers', readonly string[]>>;
+  /** For each node, the servers of its first start. Their arguments may have secrets. */
+  servers?: readonly (readonly StartedProgram[])[];
   /** Only with `listsExchanges`. */
   exchanges?: readonly CountedExchange[];
   /** Only with `listsPlaces`. */

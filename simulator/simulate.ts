@@ -95,6 +95,9 @@ function finish(world: World, reason: EndReason): Omit<SimulationEnd, 'cpuMs' | 
   const { request } = world;
   const costs = world.costs.finish();
   const inspected = world.inspector?.close();
+  const readBy = (readers: 'ofServers' | 'withHelpers'): readonly string[] => [
+    ...new Set(world.nodes.flatMap(({ launches }) => launches.files[readers])),
+  ];
   for (const host of world.hosts) killProcesses([...host.processes.values()]);
   for (const host of world.hosts) host.log.save();
   for (const { disk } of world.nodes) disk?.save();
@@ -114,7 +117,12 @@ function finish(world: World, reason: EndReason): Omit<SimulationEnd, 'cpuMs' | 
     startBytes: world.startBytes,
     files: [...world.files].toSorted(),
     ...(world.listings.size > 0 && { listings: Object.fromEntries(world.listings) }),
-    ...(request.listsSeen === true && { seen: [...world.seen], nodeFiles: [...world.nodeFiles] }),
+    servers: world.nodes.map(({ launches }) => launches.firstServers),
+    ...(request.listsSeen === true && {
+      seen: [...world.seen],
+      nodeFiles: [...world.nodeFiles],
+      serverFiles: { ofServers: readBy('ofServers'), withHelpers: readBy('withHelpers') },
+    }),
     ...(request.listsPlaces !== undefined && { places: world.aim.reached }),
     ...(world.exchanges !== null && { exchanges: world.exchanges.all }),
     ...(inspected !== undefined && { inspected }),

@@ -91,10 +91,10 @@ export async function baselineSystem(
       const withChecks: DefinedRunPlan = { ...plan, system: { ...plan.system, checksOf } };
       return system.open(withChecks);
     },
-    sharedLaunch: (one, areSeenAlike = false) => {
+    sharedLaunch: (one, seen) => {
       const { own, first } = launchesOf(one as DefinedRunPlan);
       // A run that begins as the baseline reads its files by design.
-      const shared = one.firstBuild === undefined && hasSamePreparation ? sharedLaunch(own, first, areSeenAlike) : null;
+      const shared = one.firstBuild === undefined && hasSamePreparation ? sharedLaunch(own, first, seen) : null;
       if (shared === null) return null;
       const { paths, hasSameImageNames } = shared;
       return { now: paths[0], baseline: paths[1], runsImage: own.form === 'image', hasSameImageNames, holdsCode };

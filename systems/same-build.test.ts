@@ -4,6 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { testFolder } from '#foundation/testing';
 import { likelyCombinations } from '#harness/search';
 import { runsOwnBuild } from '#harness/search/testing';
+import type { SeenServers } from '#interfaces';
 import { baselineSystem } from './baseline-system.ts';
 import { loadSystem } from './load-system.ts';
 
@@ -22,7 +23,12 @@ const changed = ['store.c', 'store', 'store.conf', 'main.py', 'pkg/server.py', '
 afterEach(() => void vi.unstubAllEnvs());
 
 /** Whether the baseline is the tested build on real nodes. Both runs have recorded the same `images`. `ran`: the script that each server was seen with. */
-async function isOneBuild(keys: readonly [string, string], images?: object, ran?: readonly [string, string]) {
+async function isOneBuild(
+  keys: readonly [string, string],
+  images?: object,
+  ran?: readonly [string, string],
+  seen: SeenServers = ran === undefined ? 'other' : 'alike',
+) {
   const folder = realpathSync(testFolder('ballotproof-same-build-'));
   const write = (path: string, text: string, isProgram = false): string => {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
@@ -40,10 +46,7 @@ async function isOneBuild(keys: readonly [string, string], images?: object, ran?
   });
   const environment = keys[0].includes('process') ? 'process' : 'docker';
   const combinations = likelyCombinations(await loadSystem(tested), { environment });
-  const launch = (await baselineSystem(source, tested, [])).sharedLaunch(
-    combinations.plan(combinations.draw(1)),
-    ran !== undefined,
-  );
+  const launch = (await baselineSystem(source, tested, [])).sharedLaunch(combinations.plan(combinations.draw(1)), seen);
   const [own, other] = (ran ?? []).map((path) => [
     { started: [join(folder, 'bin/runtime'), join(folder, path)], loaded: [], words: 'a' },
   ]);
@@ -121,6 +124,19 @@ test.each([
 ])('"%s" and "%s", which were seen to run %s and %s, are one build: %s', async (now, old, own, other, answer) => {
   const keys = [`nodes: 1\nprocess: ${now} {port}`, `nodes: 1\nprocess: ${old} {port}`] as const;
   expect(await isOneBuild(keys, undefined, [own, other])).toBe(answer);
+});
+
+test.each([
+  ['runtime a.js', 'npm start', 'alike', true],
+  ['runtime a.js', 'npm start', 'titled', true],
+  ['runtime a.js', 'sh -c "runtime a.js"', 'titled', true],
+  ['runtime a.js', 'runtime a.js --sync', 'titled', false],
+  ['runtime a.js', 'SYNC=1 npm start', 'alike', false],
+  ['runtime a.js', 'npm start', 'other', false],
+] as const)('in one image, "%s" and "%s" with %s servers are one build: %s', async (now, old, seen, answer) => {
+  const keys = (command: string, tag = 'a'): string => `nodes: 1\nport: 80\nimage: kv:${tag}\ncommand: ${command}`;
+  expect(await isOneBuild([keys(now), keys(old)], undefined, undefined, seen)).toBe(answer);
+  expect(await isOneBuild([keys(now), keys(old, 'b')], undefined, undefined, seen)).toBe(false);
 });
 
 test('two names are one image only if the runs have had the same id', async () => {

@@ -107,6 +107,16 @@ test("each commit starts in its own way and gets today's checks, so one that onl
   expect(JSON.parse((await bisect('--json')).stdout)).toMatchObject({ end: { kind: 'older' } });
 });
 
+test("a commit whose nodes read a file of the user's checkout is refused", { tags: ['simulator', 'cc'] }, async () => {
+  const reading = `${clients}process: head -1 $TODAY/kv.c; exec ./server {port} {data}\n${build}`;
+  const { root, commits, bisect } = repositoryWith(['0', '1'], reading);
+  vi.stubEnv('TODAY', join(root, 'kv'));
+  expect(await bisect()).toMatchObject({
+    status: 254,
+    stderr: expect.stringContaining(`the nodes of ${commits[0]} have read kv/kv.c from your checkout`),
+  });
+});
+
 test('a build that never ends is stopped at the deadline, and says nothing about its commit', async () => {
   const { testPath, leftovers } = repositoryWith(['0', '1'], `${program}build: sleep 600\n`);
   const request = { testPath, bad: 'HEAD', state: null, signal: new AbortController().signal, originOf: programOrigin };

@@ -63,6 +63,7 @@ export async function retestFiles(
         known: knownBugs(system),
         namesTriggers: knownFindings() !== null,
         onFindings: (found) => recordFindings(found.map((finding) => withEntry(finding, system))),
+        onRead: todaysClients() === undefined ? undefined : (read) => sendResult({ kind: 'read', paths: read }),
         onFailure: ({ results }) => sendResult({ kind: 'run', results }),
         onEnd: (shown) => sendResult({ kind: 'evidence', ...shown }),
       },

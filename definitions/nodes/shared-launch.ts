@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { parse } from 'yaml';
 import { fileTextOrNull, isObject, orElse } from '#foundation';
 import type { NodeForm } from '#harness/plan';
+import type { SeenServers } from '#interfaces';
 import type { Settings } from '../definition.ts';
 import type { LoadedDefinition } from '../definition-file.ts';
 import { declaredRoles } from '../roles/declared-roles.ts';
@@ -22,36 +23,46 @@ export type LaunchPaths = Readonly<{
   hasSameImageNames: boolean;
 }>;
 
+const launcher = /^(?:npm|npx|pnpm|yarn|make|uv|poetry|bundle|run)$|(?:^|[./])(?:ba)?sh$/;
 const imageLine = /^\s*image: *(.*)/gm;
 
 /**
  * If two definitions start their nodes with the same words, apart from the names of images and the paths of files with equal content. Null:
- * a program, an argument, a setting or a file differs, and that may choose another build. If their servers `areSeenAlike`, the
+ * a program, an argument, a setting or a file differs, and that may choose another build. If their servers were `seen` alike, the
  * commands that have led to them may differ.
  */
-export function sharedLaunch(one: Launch, other: Launch, areSeenAlike: boolean = false): LaunchPaths | null {
+export function sharedLaunch(one: Launch, other: Launch, seen: SeenServers = 'other'): LaunchPaths | null {
   const keys = Object.keys(one.settings).filter((key) => key in other.settings);
   const [words, otherWords] = [wordsOf(one, keys), wordsOf(other, keys)];
+  const hasSameImageNames = isDeepStrictEqual(imageNames(one), imageNames(other));
   if (words.length !== otherWords.length || !words.every((word, at) => areAlike(word, otherWords[at]))) {
-    const isAlike =
-      areSeenAlike && isDeepStrictEqual(configurationOf(one, words, keys), configurationOf(other, otherWords, keys));
-    return isAlike ? { paths: [[], []], hasSameImageNames: true } : null;
+    // A title hides the arguments, so the commands stand for them, unless they go through different launchers.
+    const mayDiffer = seen === 'alike' || (seen === 'titled' && launchersIn(words) !== launchersIn(otherWords));
+    if (!mayDiffer || !isDeepStrictEqual(configurationOf(one, words, keys), configurationOf(other, otherWords, keys)))
+      return null;
+    // Nobody sees which files a real container runs.
+    const named = (own: readonly Word[]): readonly string[] =>
+      one.form === 'image' ? own.flatMap(({ path }) => path ?? []) : [];
+    return { paths: [named(words), named(otherWords)], hasSameImageNames };
   }
   // The sources in a folder such as `.` do not make another build of a program that only keeps its data there.
   const pathsOf = (own: readonly Word[], others: readonly Word[]): readonly string[] =>
     own.flatMap(({ path, isData }, at) => (isData === true && path !== others[at]?.path ? [] : (path ?? [])));
   return {
     paths: [pathsOf(words, otherWords), pathsOf(otherWords, words)],
-    hasSameImageNames: isDeepStrictEqual(imageNames(one), imageNames(other)),
+    hasSameImageNames,
   };
 }
 
-/** All that may configure a local server besides its arguments. A script that writes files or pipes counts as a whole. */
-function configurationOf(
-  { source, definition, form, settings }: Launch,
-  words: readonly Word[],
-  keys: readonly string[],
-): unknown {
+/** Each with the word after it, such as `npm start`. */
+function launchersIn(words: readonly Word[]): string {
+  const texts = words.map(({ text }) => text);
+  return texts.flatMap((text, at) => (launcher.test(text) ? texts.slice(at, at + 2) : [])).join(' ');
+}
+
+/** All that may configure a server besides its arguments. A script that writes files or pipes counts as a whole. */
+function configurationOf(launch: Launch, words: readonly Word[], keys: readonly string[]): unknown {
+  const { source, definition, form, settings } = launch;
   const ofRoles = declaredRoles(definition).map(({ definition: role }) => {
     const [script = '', ...others] = orElse(
       () => JSON.parse(sampleLaunch(role, form, settings)) as readonly unknown[],
@@ -60,12 +71,21 @@ function configurationOf(
     const [text = '', ...rest] = [String(script), JSON.stringify(others), sampleOnce(role, settings)].map((one) =>
       one.replaceAll(dirname(source), '.'),
     );
-    return [/<|>(?!&)|(?<!\|)\|(?!\|)/.test(text) ? text : text.match(/(?<![\w-])\w+=\S*/g), rest];
+    return [
+      /<|>(?!&)|(?<!\|)\|(?!\|)/.test(text) ? text : text.match(/(?<![\w-])\w+=\S*/g),
+      rest,
+      form === 'image' && role.containers,
+    ];
   });
   const files = words
     .flatMap(({ path }) => (path === null || holdsCode(path) ? [] : isFolder(path) ? configurationIn(path) : path))
     .filter((path) => !path.startsWith('/dev/'));
-  return [ofRoles, keys.map((key) => settings[key]), new Set(files.map((path) => fileTextOrNull(path)))];
+  const ofCompose = composeFiles(launch).map((file) => [
+    servicesIn(file).map(({ entrypoint: _entrypoint, command: _command, image: _image, ...rest }) => rest),
+    commandsIn(file).match(/(?<![\w-])\w+=\S*|.*[<>|].*/g),
+    fileTextOrNull(resolve(file, '../.env')),
+  ]);
+  return [ofRoles, ofCompose, keys.map((key) => settings[key]), new Set(files.map((path) => fileTextOrNull(path)))];
 }
 
 /** `keys`: the settings that count even if no command has them, because a step of `prepare` may use them. */
@@ -119,10 +139,7 @@ function composeWords(file: string): readonly Word[] {
 
 /** The commands that start the services of a Compose file, one in each line. */
 function commandsIn(file: string): string {
-  const content: unknown = orElse(() => parse(fileTextOrNull(file) ?? '', { merge: true, logLevel: 'error' }), null);
-  const services = isObject(content) && isObject(content['services']) ? Object.values(content['services']) : [];
-  return services
-    .filter(isObject)
+  return servicesIn(file)
     .map(({ entrypoint, command }) =>
       [entrypoint, command]
         .flat()
@@ -130,6 +147,11 @@ function commandsIn(file: string): string {
         .join(' '),
     )
     .join('\n');
+}
+
+function servicesIn(file: string): readonly Readonly<Record<string, unknown>>[] {
+  const content: unknown = orElse(() => parse(fileTextOrNull(file) ?? '', { merge: true, logLevel: 'error' }), null);
+  return isObject(content) && isObject(content['services']) ? Object.values(content['services']).filter(isObject) : [];
 }
 
 function asData(word: Word): Word {

@@ -52,8 +52,11 @@ export class NodeReadiness {
       if (current !== null) current.recovery = null;
       node.offDisk?.noteReady();
       const { driver } = node;
-      if (driver.kind === 'program' && driver.processes !== undefined)
-        this.code ??= runningCode(await nodeProcesses(driver), driver.files.directory);
+      if (driver.processes !== undefined)
+        this.code ??= runningCode(
+          await nodeProcesses(driver),
+          driver.kind === 'program' ? driver.files.directory : null,
+        );
       return;
     }
     const refusal = node.isRunning ? (this.#parts.system.refusal?.(node.node) ?? null) : null;

@@ -10,6 +10,7 @@ import type {
   QuorumFamily,
   QuorumSystem,
   Role,
+  RunningCode,
   System,
   SystemProfile,
 } from '#interfaces';
@@ -69,7 +70,9 @@ export type SimulationOptions = Readonly<{
   /** Present if the run has the programs and search paths of that stored run: the copies of those files that have changed since, by path. */
   earlierFiles?: Readonly<Record<string, string>>;
   /** Called at the end of a simulation, also if it has failed. */
-  onPaths?(paths: AskedPaths & Readonly<{ readByNodes?: readonly string[] }>): void;
+  onPaths?(
+    paths: AskedPaths & Readonly<{ readByNodes?: readonly string[]; code?: Pick<RunningCode, 'started' | 'loaded'> }>,
+  ): void;
   /** Whether the images and the times of files come from today's sources, and not from that stored run (default: false). */
   hasNewImages?: boolean;
   /** The name of the file in which a simulated run leaves its packets; absent: it keeps none. */

@@ -67,7 +67,7 @@ export { type OpenTestFile, openTestFile, systemOfFile, type TestFileRequest } f
 export { runTestFile, type TestedFile, untestedFile } from './test-files/run-test-file.ts';
 export { shrinkTestFile } from './test-files/shrink-test-file.ts';
 export { mayReplace } from './test-files/stored-test-file.ts';
-export { fileEnvironments, testFileSchema } from './test-files/test-file.ts';
+export { fileEnvironments, noFault as idleStep, testFileSchema } from './test-files/test-file.ts';
 export { testedFilesSummary, testedFilesText } from './test-files/tested-files-text.ts';
 export { withTestFiles } from './test-files/with-test-files.ts';
 export { writeSceneTest } from './test-files/write-scene-test.ts';

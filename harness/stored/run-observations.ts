@@ -75,7 +75,7 @@ export type RunObservations = Readonly<{
   mishaps?: readonly string[];
   /** The files of real nodes with state that a power failure has spared. Absent: none was seen. */
   offDisk?: readonly Readonly<{ node: string; path: string }>[];
-  /** What the processes of local nodes ran. Absent: that was not seen. */
+  /** What the processes of real nodes ran. Absent: that was not seen. */
   code?: readonly RunningCode[];
   /** The attempts to leave the closed network. Absent: none was seen. */
   blocked?: readonly BlockedAttempt[];

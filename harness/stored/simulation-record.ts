@@ -10,7 +10,19 @@ import { assertVersion1 } from './stored-run.ts';
 /** The content of `simulation.json`: what a simulated run of a definition did, and everything besides its plan on which that depends. */
 export type SimulationRecord = Omit<
   SimulationEnd,
-  'kind' | 'reason' | 'files' | 'gaps' | 'needs' | 'machine' | 'inspected' | 'seen' | 'nodeFiles' | 'holdLog' | 'costs'
+  | 'kind'
+  | 'reason'
+  | 'files'
+  | 'gaps'
+  | 'needs'
+  | 'machine'
+  | 'inspected'
+  | 'seen'
+  | 'nodeFiles'
+  | 'serverFiles'
+  | 'servers'
+  | 'holdLog'
+  | 'costs'
 > &
   Readonly<{
     version: 1;
@@ -28,6 +40,8 @@ export type SimulationRecord = Omit<
     ignoredSettings?: readonly IgnoredSetting[];
     /** The `storedHash` of each program, library and other file that the nodes and the client programs read. */
     files: Readonly<Record<string, string>>;
+    /** The `words` of `RunningCode` for each node that has started a server. Absent: they were not seen. */
+    serverWords?: readonly string[];
     /** The SHA-256 of each variable that the nodes got from the user. One that the definition names may be secret, so it has only three digits. */
     variables: Readonly<Record<string, string>>;
     /** Only names are stored, because even a few digits of a hash help to guess a secret. Absent: none. */
@@ -64,6 +78,8 @@ export async function simulationRecord(
     inspected: _inspected,
     seen: _seen,
     nodeFiles: _nodeFiles,
+    serverFiles: _serverFiles,
+    servers: _servers,
     places: _places,
     needs: _needs,
     holdLog: _holdLog,

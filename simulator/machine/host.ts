@@ -16,6 +16,7 @@ import { UnixSockets } from '../network/unix-sockets.ts';
 import { nodePlaces } from '../places.ts';
 import { Crashes } from '../processes/crashes.ts';
 import { KnownStreams } from '../processes/known-streams.ts';
+import { Launches } from '../processes/launches.ts';
 import type { PidNamespace } from '../processes/pid-namespace.ts';
 import type { Process } from '../processes/process.ts';
 import type { Thread } from '../processes/thread.ts';
@@ -64,6 +65,7 @@ export class Host {
   /** The names that it has looked up, and that no host has, each with the time of its first lookup. */
   readonly unknownNames: Map<string, number> = new Map();
   readonly crashes: Crashes = new Crashes();
+  readonly launches: Launches = new Launches();
   readonly rules: CallRules = new CallRules(this);
   readonly reads: ReadWatch = new ReadWatch(this);
   readonly uses: FileUses = new FileUses(this);
@@ -140,19 +142,22 @@ export class Host {
   }
 
   /** Notes that a program reads a file, on which the run may depend. */
-  noteInput(path: string, list: Set<string> = this.world.files): void {
+  noteInput(path: string, reader: Process | null = null, list: Set<string> = this.world.files): void {
     if (this.isNode && list === this.world.files && path.endsWith('/libcoreclr.so'))
       this.clock.setStep(this.world.request.clockStepNs ?? clockStepNs.dotnet);
     const input = this.root.input(path);
     if (input === null) return;
     list.add(input);
-    if (this.isNode && list === this.world.files) this.world.nodeFiles.add(input);
+    if (!this.isNode || list !== this.world.files) return;
+    this.world.nodeFiles.add(input);
+    if (this.world.request.listsSeen === true) reader?.launch?.files.add(input);
   }
 
   /** Each start has random bytes of its own, whatever the one before has used. */
   beginLife(): void {
     this.isHalted = false;
     this.uses.isServing = false;
+    this.launches.beginLife();
     this.isEnding = false;
     this.traffic.beginLife();
     const key = hash('sha256', `${this.world.request.seed}/${this.name}/${this.starts++}`, 'buffer');

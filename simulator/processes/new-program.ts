@@ -56,7 +56,11 @@ export function prepareProgram(thread: Thread): void {
   process.beganNs = host.world.agenda.nowNs;
   // The stack of a 64-bit program lies near the end of its address space.
   if (thread.registers.load().word(REGISTER.stack) < 2 ** 32) throw thread.refusal('is a 32-bit program');
-  if (!process.isController) host.noteInput(program);
+  if (host.isNode) {
+    const [folder, words] = [readlinkSync(`/proc/${tid}/cwd`), process.commandLine.split('\0').slice(1, -1)];
+    host.launches.noteStart(process, { program, folder, words });
+  }
+  if (!process.isController) host.noteInput(program, process);
 
   const injector = new Injector(tid);
   const limit = limitFiles(tid, filesMax); // its own may leave no room for the clock

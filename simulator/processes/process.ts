@@ -7,6 +7,7 @@ import type { Jvm } from '../jvm/jvm.ts';
 import { filesMax } from '../machine/file-limit.ts';
 import type { Host } from '../machine/host.ts';
 import type { User } from '../machine/users.ts';
+import type { Launch } from './launches.ts';
 import { innerIdOf } from './pid-namespace.ts';
 import type { Thread } from './thread.ts';
 
@@ -53,6 +54,8 @@ export class Process {
   /** The name of its program. */
   name: string;
   commandLine: string;
+  /** Null: it is no part of the main command of a node. */
+  launch: Launch | null;
   /** When it was forked, or has started its program. */
   beganNs: number;
   /** Whether it comes from a command beside the main process, such as a health check. */
@@ -83,6 +86,7 @@ export class Process {
     this.parent = parent;
     this.name = parent?.name ?? 'sh';
     this.commandLine = parent?.commandLine ?? '';
+    this.launch = parent?.launch ?? null;
     this.beganNs = host.world.agenda.nowNs;
     this.isBeside = parent?.isBeside ?? false;
     this.space = {

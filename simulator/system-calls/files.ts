@@ -85,7 +85,7 @@ function open(thread: Thread, { folder, nameAt, flags }: Arguments<'openat'>, ha
   const isRead = (flags & O_ACCMODE) === constants.O_RDONLY;
   const library = openedSdkLibrary(thread, path, flags);
   if (library !== null) return void thread.execute(redirection(thread, path, library) ?? undefined);
-  if (isRead && (!process.isController || isOfDefinition(path))) host.noteInput(path);
+  if (isRead && (!process.isController || isOfDefinition(path))) host.noteInput(path, process);
   if (isRead) noteUnseen(thread, path);
   const cache = isRead ? paddedLoaderCache(root, path) : null;
   const other = isRead ? (cache ?? seededLibrary(root, path)) : idleSettings.test(path) ? '/dev/null' : null;
@@ -174,7 +174,7 @@ function readStatus(
   const { memory, host } = thread;
   const { nameAt, resultAt, folder = AT_FDCWD } = args as typeof args & AnyArguments;
   if (host.world.request.listsSeen === true && nameAt !== undefined && !thread.process.isController)
-    host.noteInput(pathAt(thread.tid, folder, nameAt), host.world.seen);
+    host.noteInput(pathAt(thread.tid, folder, nameAt), null, host.world.seen);
   const changes = nameAt === undefined ? undefined : statusRedirection(thread, folder, nameAt);
   if (changes === null) thread.answer(-ERRNO.ENOENT);
   if (changes === null || thread.execute(own === undefined ? changes : { ...own, ...changes }, call) < 0) return false;

@@ -34,7 +34,7 @@ export const execCalls: Handlers = handlers({
   execve: (thread, { nameAt }) => {
     thread.mayEndOthers = true;
     // It may be a script, which the new process does not show as its program.
-    thread.host.noteInput(pathAt(thread.tid, AT_FDCWD, nameAt));
+    thread.host.noteInput(pathAt(thread.tid, AT_FDCWD, nameAt), thread.process);
   },
   execveat: (thread) => void (thread.mayEndOthers = true),
 });

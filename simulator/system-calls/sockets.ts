@@ -156,7 +156,7 @@ function bind(thread: Thread, args: WithAddress, socket: Socket, { copy }: Descr
   if (socket.family === AF_NETLINK) return thread.answer(0); // it may ask for events, but there are none
   const { tcp, udp } = thread.world.network;
   const address = addressAt(thread, args, socket);
-  if (typeof address !== 'number' && address.port !== 0) thread.world.reached?.noteServer(thread.process);
+  if (typeof address !== 'number' && address.port !== 0) noteServer(thread);
   thread.answer(
     typeof address === 'number' ? address : (socket.inbox === null ? tcp : udp).bind(socket, copy, address),
   );
@@ -218,6 +218,11 @@ function accept(thread: Thread, args: Arguments<'accept'>, { queue, family }: So
   if (socket === null || end === undefined) return;
   [socket.end, socket.address, socket.hasResult] = [end, end.address, true];
   thread.host.uses.isServing = true;
-  thread.world.reached?.noteServer(thread.process);
+  noteServer(thread);
   giveAddress(thread, args, addressBytes(end.peer.address, family));
+}
+
+function noteServer({ world, host, process }: Thread): void {
+  world.reached?.noteServer(process);
+  host.launches.noteServer(process);
 }

@@ -40,6 +40,7 @@ import {
   type UserFolders,
 } from '#simulator';
 import { virtualMachineVariable } from '../injectors/controller-variable.ts';
+import { serverWords } from '../process/server-words.ts';
 import { controllerVariables, namedVariables, passedVariables, upgradeVariable } from './fixed-variables.ts';
 import { keepScripts } from './keep-scripts.ts';
 import type { Prepared, PrepareRequest } from './prepare-services.ts';
@@ -233,7 +234,12 @@ async function simulate(
   if (end.reason.kind === 'refused' && end.reason.needsTracing === true) throw new NeedsTracing(end.reason.sentence);
   const real = (paths: readonly string[] = []): readonly string[] => paths.map((path) => outsidePath(path, folders));
   const ofVersions = [unpacked, upgrade].flatMap((version) => (version ? [version.folder, ...version.programs] : []));
-  onPaths?.({ read: real(end.files), seen: [...real(end.seen), ...ofVersions], readByNodes: real(end.nodeFiles) });
+  onPaths?.({
+    read: real(end.files),
+    seen: [...real(end.seen), ...ofVersions],
+    readByNodes: real(end.nodeFiles),
+    code: { started: real(end.serverFiles?.ofServers), loaded: real(end.serverFiles?.withHelpers) },
+  });
   const { reason } = end;
   if (reason.kind === 'refused') {
     const advice = profile.isOnlySimulated === true ? '' : ' Use --environment process or docker.';
@@ -284,6 +290,9 @@ async function simulate(
     files.simulation,
     {
       ...record,
+      serverWords: (end.servers ?? []).flatMap((own) =>
+        own.length > 0 ? serverWords(own, { isInImage: system.process === undefined }) : [],
+      ),
       ...(ignoredSettings.length > 0 && { ignoredSettings }),
       clockStepNs,
       ...(isInner && { hasInnerController: true }),

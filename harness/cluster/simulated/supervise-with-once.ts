@@ -42,6 +42,12 @@ export async function superviseWithOnce(
     files: [...new Set([...ends, end].flatMap(({ files }) => files))].toSorted(),
     seen: [...new Set([...ends, end].flatMap(({ seen = [] }) => seen))],
     nodeFiles: [...new Set([...ends, end].flatMap(({ nodeFiles = [] }) => nodeFiles))],
+    ...(end.serverFiles !== undefined && {
+      serverFiles: {
+        ...end.serverFiles,
+        withHelpers: [...end.serverFiles.withHelpers, ...ends.flatMap(({ nodeFiles = [] }) => nodeFiles)],
+      },
+    }),
     ...(ends.some(({ listings }) => listings !== undefined) && {
       listings: Object.fromEntries([...ends, end].flatMap(({ listings = {} }) => Object.entries(listings))),
     }),

@@ -35,6 +35,8 @@ export type CommitTally = Readonly<{
   hasFailedBefore?: true;
   /** By their kind, the runs with a violation that the test does not record (default: there were none). */
   others?: Readonly<Record<string, number>>;
+  /** The runs without the steps of the test, also those without a verdict (default: none). */
+  calm?: Rate;
   /** Why the last spoiled try said nothing. */
   why?: string;
 }>;
@@ -52,19 +54,22 @@ export type SearchEnd =
   /** It has never failed on this commit, at which the search begins. */
   | (TestedCommit & Readonly<{ kind: 'absent'; why: string | null }>);
 
-/** What one `retest` has shown. It stops at its first failure. `isBroken`: the commit did not build, or its nodes did not start. */
+/**
+ * What one `retest` has shown. It stops at its first failure. `isBroken`: the commit did not build, or its nodes did not start. `hasAllFiles`: that
+ * was not for lack of the files of Git or of packages (default: false).
+ */
 export type TrialResult = Readonly<{
   passed: number;
   hasFailed: boolean;
-  spoiled: Readonly<{ why: string; isBroken: boolean }> | null;
+  spoiled: Readonly<{ why: string; isBroken: boolean; hasAllFiles?: boolean }> | null;
   /** The number of seeds that it has used, and the last of them failed if any did. */
   seeds: number;
   /** The kinds of violation in its last run that the test does not record (default: none). */
   others?: readonly string[];
 }>;
 
-/** The next runs to make. */
-export type Trial = Readonly<{ commit: string; seed: number; runs: number }>;
+/** The next runs to make. `isCalm`: they leave the steps of the test out (default: false). */
+export type Trial = Readonly<{ commit: string; seed: number; runs: number; isCalm?: true }>;
 
 export const noRuns: CommitTally = { failed: 0, passed: 0, spoiled: 0 };
 /** A commit without a verdict is skipped after this many spoiled tries, or after two failed builds. */
@@ -136,7 +141,7 @@ export function withTest(search: CommitSearch, test: string): CommitSearch {
   return { ...search, test, tallies, failingSeed: null, unsureEnds: 0 };
 }
 
-export function withResult(search: CommitSearch, { commit, seed }: Trial, result: TrialResult): CommitSearch {
+export function withResult(search: CommitSearch, { commit, seed, isCalm }: Trial, result: TrialResult): CommitSearch {
   const old = search.tallies[commit] ?? noRuns;
   const { passed, hasFailed: isFailure, spoiled, seeds, others = [] } = result;
   const counts = Object.fromEntries(others.map((kind) => [kind, (old.others?.[kind] ?? 0) + 1]));
@@ -150,6 +155,11 @@ export function withResult(search: CommitSearch, { commit, seed }: Trial, result
   };
   const withTally = (own: CommitTally): CommitSearch => ({ ...search, tallies: { ...search.tallies, [commit]: own } });
   if (!isFailure && passed === 0 && spoiled === null) return search;
+  if (isCalm === true) {
+    const { failed = 0, runs = 0 } = old.calm ?? {};
+    const calm = { failed: failed + Number(isFailure), runs: runs + Math.max(1, seeds) };
+    return { ...withTally({ ...old, calm }), nextSeed: seed + Math.max(1, seeds) };
+  }
   if (seed === search.failingSeed)
     return withTally({ ...tally, repeated: isFailure ? 'failed' : passed > 0 ? 'passed' : 'spoiled' });
   return {
@@ -169,7 +179,7 @@ export function rateOf({ failed, passed, repeated = 'spoiled' }: CommitTally): R
 }
 
 export function runsOfSearch({ tallies }: CommitSearch): number {
-  return sum(Object.values(tallies).map((tally) => rateOf(tally).runs));
+  return sum(Object.values(tallies).map((tally) => rateOf(tally).runs + (tally.calm?.runs ?? 0)));
 }
 
 export function shortCommit(commit: string): string {

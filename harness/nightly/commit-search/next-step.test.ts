@@ -18,12 +18,22 @@ test.each([
   ['a range if the parent does not build', '...xxBB', { kind: 'range', commit: 'c5', good: { commit: 'c2' } }],
   ['no start if nothing earlier builds', `${'x'.repeat(500)}BB`, { kind: 'range', commit: 'c500', good: null }],
   ['no commit if the first one has the bug', 'BBBBB', { kind: 'older', commit: 'c0' }],
+  ['a commit after those that fail without the steps', 'WWWWWWWWW.BBBBBB', { kind: 'commit', commit: 'c10' }],
+  ['one long after them', `${'W'.repeat(200)}...${'B'.repeat(60)}`, { kind: 'commit', commit: 'c203' }],
+  ['no start if they end at the bug', 'WWWWBBB', { kind: 'range', commit: 'c4', good: null }],
+  ['no commit of them after some that do not build', 'xxWWWWBBB', { kind: 'range', commit: 'c6', good: null }],
+  ['the commit of a bug that needs no steps', '...WWW', { kind: 'commit', commit: 'c3' }],
   ['no commit if the bad one passes', '..BB.', { kind: 'absent', failed: 0, runs: 95 }],
 ])('the search names %s', (_, letters, end) => {
   const search = searchModel(lineOf(letters, 1), 1);
   expect(search.end).toMatchObject(end);
   expect(Object.keys(search.tallies).length).toBeLessThan(25);
   expect(searchSentence(search).startsWith('Brought by')).toBe(end.kind === 'commit');
+});
+
+test('a rare bug that needs no steps is seldom taken for another failure', () => {
+  const ends = Array.from({ length: 100 }, (_, seed) => searchModel(lineOf('..WWWW', 0.3), seed).end);
+  expect(ends.filter((end) => end?.kind === 'commit').length).toBeGreaterThan(92);
 });
 
 test('a merge is blamed only if both parents pass', () => {

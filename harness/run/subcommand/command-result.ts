@@ -17,6 +17,8 @@ export type CommandMessage =
   | Readonly<{ kind: 'system'; system: SystemVersion }>
   /** The entries of `known` in its definition. */
   | Readonly<{ kind: 'listed'; entries: readonly KnownBug[] }>
+  /** The files that the nodes of one run were seen to read. Only the trial of a search for a commit tells them. */
+  | Readonly<{ kind: 'read'; paths: readonly string[] }>
   | Readonly<{ kind: 'page'; page: string }>
   /** What the command is doing, for the line of progress of its parent. The most telling part comes first. */
   | Readonly<{ kind: 'progress'; parts: readonly string[] }>

@@ -2,7 +2,7 @@ import { readHistory } from '#checker';
 import { VersionUnavailable } from '#foundation';
 import { NotSimulated } from '#harness/cluster';
 import { checkSubject, partSubject, stepWindows, type Violation, type WantedProof } from '#harness/judge';
-import { simulatedWith } from '#harness/plan';
+import { type SimulationOptions, simulatedWith } from '#harness/plan';
 import { readObservations } from '#harness/stored';
 import { withMuted } from '../lab/edit-plan.ts';
 import type { Laboratory, Trial } from '../lab/laboratory.ts';
@@ -28,6 +28,8 @@ export type FileRunRequest = Readonly<{
   recordsReach?: boolean;
   /** Whether it ends as soon as it has shown a violation (default: false). */
   endsEarly?: boolean;
+  /** Gets the files that its nodes were seen to read. */
+  onRead?: ((paths: readonly string[]) => Promise<void>) | undefined;
   unwanted?: AbortSignal;
 }>;
 
@@ -35,7 +37,7 @@ export type FileRunRequest = Readonly<{
 export async function fileRun(
   file: OpenTestFile,
   lab: Laboratory,
-  { seed, places, muted = [], recordsReach = false, endsEarly = false, unwanted }: FileRunRequest,
+  { seed, places, muted = [], recordsReach = false, endsEarly = false, onRead, unwanted }: FileRunRequest,
 ): Promise<FileRun | null> {
   const { system, steps, checks, reached } = file;
   const { plan: whole, owners } = file.plan(seed, places);
@@ -43,8 +45,13 @@ export async function fileRun(
   const entries = recordsReach ? ('all' as const) : reached?.code && watchedFunctions(reached);
   const listsPlaces = entries === undefined ? steps.some(({ at }) => at !== undefined) && 'calls' : { entries };
   const performed = endsEarly ? { ...plan, endsAtViolation: true } : plan;
+  let read: readonly string[] = [];
+  const simulation: SimulationOptions = {
+    listsPlaces,
+    ...(onRead && { onPaths: ({ readByNodes = [] }) => void (read = readByNodes) }),
+  };
   const trial = await (file.isSimulated
-    ? lab.run(performed, (one) => simulatedWith(system.open(one), { listsPlaces }), { unwanted })
+    ? lab.run(performed, (one) => simulatedWith(system.open(one), simulation), { unwanted })
     : lab.runInTurn(performed, (one) => system.open(one), { unwanted }));
   if (trial === null) return null;
   const { judged, error, attempt } = trial;
@@ -54,7 +61,9 @@ export async function fileRun(
   // A step that is left out on purpose must not pass for one that was survived.
   const misses = countedMisses(file, seen).map((miss, index) => (muted.includes(index) ? (seen[index] ?? null) : miss));
   const reach = { served: servedIn(ops), places: judged === null ? [] : readPlaces(judged.files) };
-  const assertions = (judged && readObservations(judged.files)?.records?.assertions) ?? [];
+  const observations = judged && readObservations(judged.files);
+  await onRead?.([...read, ...(observations?.code ?? []).flatMap(({ loaded }) => loaded)]);
+  const assertions = observations?.records?.assertions ?? [];
   const met = metDemands({ ops: [], assertions });
   const made = checks.filter((check) => met.includes(check) || judged?.judgement.proved.includes(checkSubject(check)));
   const ofRun = evidenceOfTrial(trial, ops, subjectsOfPass(file, { misses, muted, reach, made }));

@@ -29,7 +29,7 @@ import { rebuiltPlaces } from '../retest/reach/written-place.ts';
 import { isExcused, retestFindings } from '../retest/retest-findings.ts';
 import { unsortedFindings } from '../triage/findings-of-run.ts';
 import { instructions } from './file-header.ts';
-import { type FileRun, fileRun } from './file-run.ts';
+import { type FileRun, type FileRunRequest, fileRun } from './file-run.ts';
 import {
   fileEvidence,
   hasBug,
@@ -58,6 +58,7 @@ export type TestFileContext = LaboratoryContext &
     keepsPass?: boolean;
     /** Gets all findings so far, before a failure is announced and again when it is sorted. */
     onFindings?(findings: readonly Finding[]): void;
+    onRead?: FileRunRequest['onRead'];
     onFailure?(run: ReportedRun): Promise<void>;
     onEnd?(shown: CommandEvidence): Promise<void>;
   }>;
@@ -149,7 +150,7 @@ export async function runTestFile(file: OpenTestFile, context: TestFileContext):
     const length = unstruck().length > 0 ? 1 : needed();
     const jobs = Array.from({ length }, (_, at): Job<FileRun | null> => {
       const seed = context.seed + all.length + at;
-      return (unwanted) => fileRun(file, lab, { seed, places, muted, unwanted });
+      return (unwanted) => fileRun(file, lab, { seed, places, muted, onRead: context.onRead, unwanted });
     });
     runner.show?.({ doing: file.path });
     for await (const run of inOrder(jobs.values(), workers)) {

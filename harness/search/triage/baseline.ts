@@ -6,7 +6,7 @@ import { errorLine, orElse, readJson, UsageError, withoutSecrets } from '#founda
 import { type Change, reachedIn } from '#harness/coverage';
 import { type PlannedTest, type RunPlan, type SimulationOptions, simulatedWith } from '#harness/plan';
 import { programsOf, type RunFiles, readPlan, readSimulationRecord } from '#harness/stored';
-import type { Place, RunningCode } from '#interfaces';
+import type { Place, RunningCode, SeenServers } from '#interfaces';
 import { printPlace } from '#nemesis';
 import { Laboratory, type OpenTest, type Trial } from '../lab/laboratory.ts';
 import { readPlaces } from '../lab/reached-places.ts';
@@ -20,12 +20,12 @@ import { type Inquiry, sameFilesText } from './inquiry.ts';
 import { type Observed, observed, type Symptom } from './observed.ts';
 import {
   codeOf,
-  haveSameWords,
   type Inputs,
   inputsOf,
   isEqualCopy,
   runsOwnBuild,
   type SharedLaunch,
+  seenServers,
 } from './same-build.ts';
 import { type AnyPlace, isLacking, type PlacesOfBuilds, withStandIns } from './stand-ins.ts';
 
@@ -42,8 +42,8 @@ export type BaselineSystem = Readonly<{
   open: OpenTest;
   /** Gives them those of their own definition. */
   openAlone: OpenTest;
-  /** Null: the two definitions start their nodes in different ways. `areSeenAlike`: their servers had the same arguments (default: false). */
-  sharedLaunch(plan: RunPlan, areSeenAlike?: boolean): SharedLaunch | null;
+  /** Null: the two definitions start their nodes in different ways. The default of `seen` is `other`. */
+  sharedLaunch(plan: RunPlan, seen?: SeenServers): SharedLaunch | null;
   /** The `firstBuild` with which the nodes of a plan begin as this build, or else why they cannot, as a clause. */
   asFirstBuild(plan: RunPlan): NonNullable<RunPlan['firstBuild']> | Readonly<{ obstacle: string }>;
   /** Opens such a plan with the tested definition. */
@@ -126,8 +126,8 @@ export class Baseline {
 
   /** Runs a plan. Its files stay until `discard`, or the end of the hunt. Null: the time is over, or the run has become `unwanted`. */
   async trial(plan: RunPlan, options: SimulationOptions = {}, unwanted?: AbortSignal): Promise<BaselineTrial | null> {
-    let read: readonly string[] = [];
-    const watched: SimulationOptions = { ...options, onPaths: ({ readByNodes = [] }) => void (read = readByNodes) };
+    let read: Omit<Parameters<NonNullable<SimulationOptions['onPaths']>>[0], 'read' | 'seen'> = {};
+    const watched: SimulationOptions = { ...options, onPaths: (paths) => void (read = paths) };
     const trial = await this.#parts.lab.run(plan, async (one) => simulatedWith(await this.#open(one), watched), {
       hasPages: false,
       ...(unwanted && { unwanted }),
@@ -142,9 +142,9 @@ export class Baseline {
     return {
       ...trial,
       observed: seen,
-      inputs: files && inputsOf(files, read),
+      inputs: files && inputsOf(files, read.readByNodes ?? []),
       images: files && readJson(files.images),
-      code: files === null ? undefined : codeOf(files),
+      code: files === null ? undefined : codeOf(files, read.code),
     };
   }
 
@@ -183,7 +183,7 @@ export class Baseline {
       },
       baseline: { source: system.source, inputs, images, code },
     };
-    const launch = system.sharedLaunch(run.plan, haveSameWords(builds));
+    const launch = system.sharedLaunch(run.plan, seenServers(builds));
     if (runsOwnBuild(builds, launch)) return launch !== null && (await isEqualCopy(builds)) ? 'equal' : 'own';
     if (!this.#isTestedBuild) say(sameFilesText);
     this.#isTestedBuild = true;

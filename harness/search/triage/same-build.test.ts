@@ -77,6 +77,20 @@ test.each([
   expect(!runsOwnBuild(builds, null)).toBe(answer);
 });
 
+test.each([
+  ['usr/python', false],
+  ['usr/python old/kv', true],
+])(
+  'a simulated baseline whose launcher has read files of its own, and whose server %s, has its own build: %s',
+  (read, answer) => {
+    const build = inNewFolder();
+    const started = [...(build(`old/kv.yaml ${read}`).inputs?.files.keys() ?? [])];
+    const code = [{ started, loaded: started, words: 'a' }];
+    const baseline = { ...build('old/kv.yaml usr/python old/kv'), code };
+    expect(runsOwnBuild({ now: { ...build('new/kv.yaml usr/python'), code }, baseline }, launch)).toBe(answer);
+  },
+);
+
 test('two names of one image are one build, if the runs have recorded its id', () => {
   const build = inNewFolder();
   const isSame = (now: unknown, baseline: unknown): boolean =>

@@ -4,7 +4,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { fileHash, fileTextOrNull, orElse, plainHash, readJson } from '#foundation';
 import { definitionPlace, programsOf, type RunFiles, readObservations, readSimulationRecord } from '#harness/stored';
-import type { RunningCode } from '#interfaces';
+import type { RunningCode, SeenServers } from '#interfaces';
 
 /** What a simulated run has read. `files`: their hashes, by real path. `images`: their ids. */
 export type Inputs = Readonly<{ files: ReadonlyMap<string, string>; images: unknown }>;
@@ -19,7 +19,7 @@ export type SharedLaunch = Readonly<Record<'now' | 'baseline', readonly string[]
   }>;
 
 /**
- * `source`: the value of `--system`. `inputs` null: the nodes were real, and `code` has what their processes ran (default: that was
+ * `source`: the value of `--system`. `inputs` null: the nodes were real. `code`: what their processes ran (default: that was
  * not seen). `images`: the ids that a run has recorded; undefined: none.
  */
 export type Build = Readonly<{
@@ -45,26 +45,33 @@ export function inputsOf(run: RunFiles, only?: readonly string[]): Inputs | null
   return { files: new Map(read.map(([path, digest]) => [realPath(path), digest])), images: readJson(run.images) };
 }
 
-export function codeOf(run: RunFiles): Build['code'] {
-  return orElse(() => readObservations(run)?.code, undefined);
+/** `read`: what the programs of a simulated run have read, which it does not store (default: that is not known). */
+export function codeOf(run: RunFiles, read?: Pick<RunningCode, 'started' | 'loaded'>): Build['code'] {
+  const record = readSimulationRecord(run);
+  if (record === null) return orElse(() => readObservations(run)?.code, undefined);
+  const [started, loaded] = [(read?.started ?? []).map(realPath), (read?.loaded ?? []).map(realPath)];
+  return record.serverWords?.map((words) => ({ started, loaded, words }));
 }
 
-/** Whether the servers of both builds were seen with the same arguments, whatever commands have started them. */
-export function haveSameWords({ now, baseline }: Builds): boolean {
+/** How the servers of both builds were seen, whatever commands have started them. */
+export function seenServers({ now, baseline }: Builds): SeenServers {
   const [own, other] = [now, baseline].map(({ code = [] }) => new Set(code.map(({ words }) => words)));
-  return own !== undefined && own.size > 0 && !own.has(null) && isDeepStrictEqual(own, other);
+  if (own === undefined || own.size === 0 || own.has(null) || !isDeepStrictEqual(own, other)) return 'other';
+  return now.code?.some(({ hasTitle }) => hasTitle) === true ? 'titled' : 'alike';
 }
 
 /**
  * Whether the baseline is shown to run a build of its own: its nodes start in another way, or have read or run code that the tested ones have
  * not. They must take no file from the project of the tested definition then, and never a changed one.
  */
-export function runsOwnBuild({ now, baseline }: Builds, launch: SharedLaunch | null): boolean {
-  if (borrowsChangedFile({ now, baseline })) return false;
+export function runsOwnBuild(builds: Builds, launch: SharedLaunch | null): boolean {
+  if (borrowsChangedFile(builds)) return false;
+  const { now } = builds;
+  const baseline = seenServers(builds) === 'alike' ? withoutLaunchers(builds.baseline) : builds.baseline;
   if (launch === null || !hasNothingElse(baseline.inputs, now.inputs)) return true;
   const hasSameImages = now.images !== undefined && isDeepStrictEqual(now.images, baseline.images);
   if (!launch.hasSameImageNames && !hasSameImages) return true;
-  const isSeen = now.code !== undefined && baseline.code !== undefined;
+  const isSeen = now.inputs === null && !launch.runsImage && now.code !== undefined && baseline.code !== undefined;
   const pathsOf = (build: Build, named: readonly string[]): readonly string[] => {
     if (build.inputs !== null) return [...build.inputs.files.keys(), ...(launch.runsImage ? named : [])];
     return isSeen ? runPaths(build, named) : named;
@@ -85,13 +92,21 @@ export function runsOwnBuild({ now, baseline }: Builds, launch: SharedLaunch | n
   return own.some((path) => !tested.has(path) && launch.holdsCode(path) && !isLauncher(path));
 }
 
+/** What a launcher such as `npm` has read does not tell two builds apart, if it has started the same servers. */
+function withoutLaunchers(build: Build): Build {
+  if (build.inputs === null) return build;
+  const run = new Set(runPaths(build, []));
+  const files = new Map([...build.inputs.files].filter(([path]) => run.has(path)));
+  return { ...build, inputs: { ...build.inputs, files } };
+}
+
 /** The libraries and helpers of the machine come and go, so only those of the project count. `named` stands in for hidden arguments. */
 function runPaths(build: Build, named: readonly string[]): readonly string[] {
   const project = definitionPlace(build.source)?.project ?? folderOf(build);
-  return (build.code ?? []).flatMap(({ started, loaded, words }) => [
+  return (build.code ?? []).flatMap(({ started, loaded, words, hasTitle }) => [
     ...started,
     ...loaded.filter((path) => isInside(path, project)),
-    ...(words === null ? named : []),
+    ...(words === null || hasTitle === true ? named : []),
   ]);
 }
 

@@ -95,7 +95,7 @@ export function withoutStepKeys(printed: string): string {
 }
 
 /** A secret that nobody gives is not mounted, but its name is a part of the key of the step. The name of a cache mount is not. */
-function keyFlag(namespace: string): string {
+export function keyFlag(namespace: string): string {
   return `--mount=type=secret,id=${namespace}`;
 }
 

@@ -3,13 +3,13 @@ import { rm } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { jsonOrNull, packageRoot, UsageError, visibleText } from '#foundation';
-import { isolatedCheckout, withoutStepKeys } from '#harness/cluster';
+import { isolatedCheckout, listsScriptsVariable, withoutStepKeys } from '#harness/cluster';
 import { type CommandMessage, endingMarks, memoryVariable, sendsResultsVariable } from '#harness/run';
 import type { TestedFile } from '#harness/search';
 import { knownVariable } from '../../subcommand/known-today.ts';
 import { journalVariable } from '../../subcommand/record-findings.ts';
 import { tether } from '../../subcommand/tether.ts';
-import type { Trial, TrialResult } from '../commit-search.ts';
+import { shortCommit, type Trial, type TrialResult } from '../commit-search.ts';
 import { trackedFiles } from './repository.ts';
 import { imageVariable } from './searched-test.ts';
 import { clientsVariable } from './todays-clients.ts';
@@ -32,15 +32,15 @@ export async function runBuild(
   tree: WorkTree,
   limits: TrialLimits & Readonly<{ commit: string }>,
 ): Promise<TrialResult | null> {
-  const files = await trackedFiles(tree.tree);
   const checkout = {
     tree: tree.tree,
     store: tree.store,
     commit: limits.commit,
-    files,
+    files: await trackedFiles(tree.tree),
+    command,
     buildsImage: command.includes(imageVariable),
   };
-  return isolatedCheckout(checkout, (variables) => runCommand(command, tree, { ...limits, variables }));
+  return isolatedCheckout(checkout, (isolated, variables) => runCommand(isolated, tree, { ...limits, variables }));
 }
 
 async function runCommand(
@@ -68,9 +68,9 @@ async function runCommand(
     : null;
 }
 
-/** Runs `retest` on the checked out commit, with today's clients and checks. @throws UsageError for trouble that says nothing about the commit, such as a full disk */
+/** Runs `retest` on the checked out commit, with today's clients and checks. @throws UsageError for trouble that says nothing about the commit, such as a full disk, or code of the user's checkout in its nodes */
 export async function runTrial(
-  { seed, runs }: Trial,
+  { commit, seed, runs, isCalm }: Trial,
   tree: WorkTree,
   { leftMs, signal, usesImage }: TrialLimits & Readonly<{ usesImage: boolean }>,
 ): Promise<TrialResult> {
@@ -79,7 +79,8 @@ export async function runTrial(
   const image = usesImage ? ['--image', tree.images.given] : [];
   // Experiments that name the trigger of a failure would only cost time.
   const unset = [knownVariable, journalVariable, memoryVariable].map((name) => [name, undefined]);
-  const told = { [sendsResultsVariable]: '1', [clientsVariable]: tree.todaysDefinition };
+  const told = { [sendsResultsVariable]: '1', [listsScriptsVariable]: '1', [clientsVariable]: tree.todaysDefinition };
+  tree.writeTest({ isCalm: isCalm === true });
   const child = execa(process.execPath, [program, 'retest', tree.testPath, '--json', ...options, ...image], {
     cwd: tree.project,
     env: { ...tree.variables, ...Object.fromEntries(unset), ...tree.images.variables, ...told },
@@ -101,6 +102,11 @@ export async function runTrial(
     await execa(process.execPath, clean, { reject: false, timeout: graceMs, detached: true });
   await rm(tree.store, { recursive: true, force: true }).catch(() => null);
   const messages = ended.ipcOutput as readonly unknown[] as readonly CommandMessage[];
+  const todays = tree.todaysFile(messages.flatMap((message) => (message.kind === 'read' ? message.paths : [])));
+  if (todays !== undefined)
+    throw new UsageError(
+      `the nodes of ${shortCommit(commit)} have read ${visibleText(todays)} from your checkout, and not from that commit. Undo what leads there, such as "pip install -e", and let "build" or the command find the file by a relative path.`,
+    );
   const isCutShort = signal.aborted || performance.now() - startMs >= leftMs;
   const [tested] = (jsonOrNull(stdout) as Readonly<{ files?: readonly TestedFile[] }> | null)?.files ?? [];
   const evidence = messages.find((message) => message.kind === 'evidence')?.evidence.runs;
@@ -134,13 +140,18 @@ export async function runTrial(
 }
 
 /** The result for a commit that cannot be checked out, built or started. */
-export function broken(why: string, tree: WorkTree): TrialResult {
+export function broken(
+  why: string,
+  tree: WorkTree,
+  { isCheckedOut = true }: Readonly<{ isCheckedOut?: boolean }> = {},
+): TrialResult {
   const [name] = tree.keptBack;
   const lack =
     name === undefined
       ? ''
       : `it needs another version of ${name} than node_modules has. Let "build" install it, as "npm ci" does. Without it, `;
-  return { ...noResult, spoiled: { why: plain(`${lack}${why}`, tree), isBroken: true } };
+  const hasAllFiles = isCheckedOut && name === undefined;
+  return { ...noResult, spoiled: { why: plain(`${lack}${why}`, tree), isBroken: true, hasAllFiles } };
 }
 
 /** The tree is gone when somebody reads the text. */

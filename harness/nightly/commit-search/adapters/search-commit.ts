@@ -10,6 +10,7 @@ import {
   withRetries,
   withTest,
 } from '../commit-search.ts';
+import { controlledStep } from '../controlled-step.ts';
 import { nextStep } from '../next-step.ts';
 import { historyOf, type Repository, shallowRemedy, wholeHash } from './repository.ts';
 import { broken, noResult, runBuild, runTrial } from './run-trial.ts';
@@ -69,7 +70,7 @@ export async function searchCommit(request: CommitSearchRequest): Promise<Commit
     refuseBoundary(bad);
     await using bench = new Bench(test, request);
     for (;;) {
-      const step = nextStep(history, search, recorded);
+      const step = (test.calmTextFor === null ? nextStep : controlledStep)(history, search, recorded);
       if ('end' in step) {
         const again = withRetries(search, step.end, earlier);
         if (again !== null) {
@@ -83,7 +84,7 @@ export async function searchCommit(request: CommitSearchRequest): Promise<Commit
         search = withResult(search, trial, result);
         onProgress?.(
           search,
-          `${shortCommit(trial.commit)} ${history.get(trial.commit)?.subject}: ${resultText(result)}`,
+          `${shortCommit(trial.commit)} ${history.get(trial.commit)?.subject}${trial.isCalm === true ? ', without the steps' : ''}: ${resultText(result)}`,
         );
       };
       let { trial } = step;
@@ -94,7 +95,7 @@ export async function searchCommit(request: CommitSearchRequest): Promise<Commit
         const control = { commit: bad, seed: search.nextSeed, runs: 1 };
         const ofBad = trial.commit === bad ? result : await bench.run(control);
         if (ofBad === null) return search;
-        if (ofBad.spoiled?.isBroken === true) throw cannotRun(bad, ofBad.spoiled.why, test);
+        if (ofBad.spoiled?.isBroken === true) throw cannotRun(bad, ofBad.spoiled, test);
         record(control, ofBad);
         if (trial.seed === control.seed) trial = { ...trial, seed: search.nextSeed };
       }
@@ -157,7 +158,7 @@ class Bench implements AsyncDisposable {
         await tree.checkOut(trial.commit);
       } catch (error) {
         if (this.#ending.aborted) return null;
-        if (error instanceof UsageError && tree.isCreated) return broken(error.message, tree);
+        if (error instanceof UsageError && tree.isCreated) return broken(error.message, tree, { isCheckedOut: false });
         throw error;
       }
       const unbuilt = build === null ? null : await runBuild(build, tree, { ...limits(), commit: trial.commit });
@@ -180,9 +181,13 @@ class Bench implements AsyncDisposable {
   }
 }
 
-function cannotRun(bad: string, why: string, { build }: SearchedTest): UsageError {
+function cannotRun(
+  bad: string,
+  { why, hasAllFiles }: NonNullable<TrialResult['spoiled']>,
+  { build }: SearchedTest,
+): UsageError {
   const remedy =
-    build === null && !/"(?:build|git [^"]*)"|git-lfs/.test(why)
+    build === null && hasAllFiles === true
       ? ' If it needs files that are not in Git, add the command that builds them as "build".'
       : '';
   return new UsageError(`a fresh checkout of ${shortCommit(bad)} does not run: ${why.replace(/\.?$/, '.')}${remedy}`);

@@ -8,6 +8,7 @@ import { YamlValue } from '#harness/plan';
 import { type Rate, systemOfFile, testFileSchema } from '#harness/search';
 import type { ProgramOrigin } from '#interfaces';
 import { type Repository, repositoryOf, trackedFiles } from './repository.ts';
+import { hasSteps, type WrittenTest, withoutSteps } from './without-steps.ts';
 
 /** Loads a definition, and tells where the program of its nodes comes from. `text`: that of its file, without secrets. @throws UsageError */
 export type OriginOf = (
@@ -32,7 +33,9 @@ export type SearchedTest = Readonly<{
   /** It changes with all that decides how often a commit fails. */
   hash: string;
   /** The content of the file for the checkout in `tree`. */
-  textFor(tree: string): string;
+  textFor: (tree: string) => string;
+  /** The same without its steps; null: it has none. */
+  calmTextFor: ((tree: string) => string) | null;
 }>;
 
 export const imageVariable = 'BALLOTPROOF_IMAGE';
@@ -69,6 +72,13 @@ export async function searchedTest(path: string, originOf: OriginOf): Promise<Se
     );
   const tracked = await trackedFiles(root);
   if (!buildsImage) refuseFixedProgram(named, origin, { root, tracked });
+  const beside = (text = ''): string =>
+    orElse(() => statSync(resolve(dirname(path), text)).isFile(), false) ? resolve(dirname(path), text) : text;
+  const keysFor = (tree: string): WrittenTest => ({
+    ...keys,
+    system: join(tree, relative(root, source)),
+    options: Object.fromEntries(Object.entries(options).map(([name, text]) => [name, beside(text)])),
+  });
   return {
     repository,
     tracked,
@@ -81,18 +91,14 @@ export async function searchedTest(path: string, originOf: OriginOf): Promise<Se
     hash: [JSON.stringify([keys, origin.build]), origin.text]
       .map((part) => hash('sha256', part).slice(0, 12))
       .join('-'),
-    textFor: (tree) => {
-      const beside = (text = ''): string =>
-        orElse(() => statSync(resolve(dirname(path), text)).isFile(), false) ? resolve(dirname(path), text) : text;
-      return JSON.stringify({
-        ...keys,
-        system: join(tree, relative(root, source)),
-        options: Object.fromEntries(Object.entries(options).map(([name, text]) => [name, beside(text)])),
+    textFor: (tree) =>
+      JSON.stringify({
+        ...keysFor(tree),
         ...(failed !== null && { failed: `${failed.failed} of ${failed.runs} runs` }),
         // A commit before the bug may lack its code, but it has to serve the clients.
         reached: { operations: reached?.operations },
-      });
-    },
+      }),
+    calmTextFor: hasSteps(file) ? (tree) => JSON.stringify(withoutSteps(keysFor(tree))) : null,
   };
 }
 

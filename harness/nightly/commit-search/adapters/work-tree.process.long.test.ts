@@ -22,7 +22,14 @@ function place() {
 
 async function treeOf({ root }: TestRepository, { definition = 'shop.yaml', runsImages = false, build = '' } = {}) {
   const [repository, tracked] = [await repositoryOf(root), await trackedFiles(root)];
-  const rest = { build: build || null, buildsImage: false, recorded: null, hash: '', textFor: () => '' };
+  const rest = {
+    build: build || null,
+    buildsImage: false,
+    recorded: null,
+    hash: '',
+    textFor: () => '',
+    calmTextFor: null,
+  };
   const tree = new WorkTree({ repository, tracked, definition, runsImages, ...rest }, new AbortController().signal);
   onTestFinished(() => tree[Symbol.asyncDispose]());
   await tree.create();

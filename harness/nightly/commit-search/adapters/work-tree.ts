@@ -8,6 +8,7 @@ import { nodeProject } from './node-project.ts';
 import { git, trackedFiles } from './repository.ts';
 import { searchPaths } from './search-paths.ts';
 import type { SearchedTest } from './searched-test.ts';
+import { todaysFile } from './todays-file.ts';
 
 /** `yarn` installs only without the name of a script. */
 const installation = /\b(?:npm (?:ci|i|install)|pnpm (?:i|install)|yarn install)\b|\byarn(?: +-\S+)* *(?:$|[;&|)])/m;
@@ -60,6 +61,12 @@ export class WorkTree implements AsyncDisposable {
     return join(this.#test.repository.root, this.#test.definition);
   }
 
+  /** The first of these files that comes from the user's checkout, although the commit has another one. */
+  todaysFile(read: readonly string[]): string | undefined {
+    const { repository, tracked } = this.#test;
+    return todaysFile([...new Set(read)], { root: repository.root, tree: this.tree, tracked });
+  }
+
   /** A line that a command has printed in it, without secrets. A build also has those of the whole environment, and of files of its own. */
   hidden(line: string): string {
     const variables = Object.entries(process.env).map(([name, value = '']): Variable => [name, value]);
@@ -73,8 +80,13 @@ export class WorkTree implements AsyncDisposable {
     const { repository } = this.#test;
     await removeAbandonedCheckouts(() => undefined);
     await this.#repository.create(await git(repository, 'rev-parse', '--show-object-format'), repository.root);
-    writeFileSync(this.testPath, this.#test.textFor(this.tree));
     this.isCreated = true;
+  }
+
+  /** Puts the test at `testPath`. `isCalm`: without its steps. */
+  writeTest({ isCalm }: Readonly<{ isCalm: boolean }>): void {
+    const { textFor, calmTextFor } = this.#test;
+    writeFileSync(this.testPath, ((isCalm ? calmTextFor : null) ?? textFor)(this.tree));
   }
 
   /** Leaves nothing of an earlier build. A commit from before the definition gets today's. @throws UsageError if files of the commit cannot be had */

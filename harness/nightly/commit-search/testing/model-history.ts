@@ -1,15 +1,16 @@
 /** Histories with a known culprit, and a search on them whose runs are draws. */
 import { type Rng, seededRng } from '#foundation';
 import { type CommitSearch, newSearch, type Trial, type TrialResult, withResult } from '../commit-search.ts';
-import { type Commit, nextStep } from '../next-step.ts';
+import { controlledStep } from '../controlled-step.ts';
+import type { Commit } from '../next-step.ts';
 
-/** `rate`: the chance that a run shows the bug. `spoils`: the chance that it fails in another way. */
-export type ModelCommit = Commit & Readonly<{ rate: number; builds: boolean; spoils: number }>;
+/** `rate`: the chance that a run shows the bug. `spoils`: the chance that it fails in another way. `calmRate`: the `rate` without the steps (default: 0). */
+export type ModelCommit = Commit & Readonly<{ rate: number; builds: boolean; spoils: number; calmRate?: number }>;
 
 /** `isExact`: a seed ends in the same way on all commits with the bug, as it may in the simulator. */
 export type ModelHistory = Readonly<{ commits: ReadonlyMap<string, ModelCommit>; bad: string; isExact?: boolean }>;
 
-/** A line of commits `c0`, `c1` and so on, one for each letter: `.` passes, `B` has the bug, `R` brings it by a revert, and `x` does not build. */
+/** A line of commits `c0`, `c1` and so on, one for each letter: `.` passes, `B` has the bug, `R` brings it by a revert, `W` fails also without the steps, and `x` does not build. */
 export function lineOf(letters: string, rate: number): ModelHistory {
   const commits = letters.split('').map((letter, at): [string, ModelCommit] => [
     `c${at}`,
@@ -17,7 +18,8 @@ export function lineOf(letters: string, rate: number): ModelHistory {
       parents: at === 0 ? [] : [`c${at - 1}`],
       subject: letter === 'R' ? 'Revert "Fix it"' : 'Change',
       isGood: false,
-      rate: 'BR'.includes(letter) ? rate : 0,
+      rate: 'BRW'.includes(letter) ? rate : 0,
+      calmRate: letter === 'W' ? rate : 0,
       builds: letter !== 'x',
       spoils: 0,
     },
@@ -59,7 +61,7 @@ export function searchModel(model: ModelHistory, seed: number): CommitSearch & R
   const draws = new Map<number, number>();
   let runs = 0;
   const run = (trial: Trial): TrialResult => {
-    const { rate = 0, builds = false, spoils = 0 } = model.commits.get(trial.commit) ?? {};
+    const { rate = 0, calmRate = 0, builds = false, spoils = 0 } = model.commits.get(trial.commit) ?? {};
     if (!builds) return { passed: 0, hasFailed: false, spoiled: { why: 'no build', isBroken: true }, seeds: 0 };
     for (let passed = 0; passed < trial.runs; passed++) {
       runs++;
@@ -68,12 +70,12 @@ export function searchModel(model: ModelHistory, seed: number): CommitSearch & R
         return { ...ended, spoiled: { why: 'another bug', isBroken: false }, others: ['Other crash'] };
       const draw = (model.isExact === true ? draws.get(trial.seed + passed) : undefined) ?? rng.fraction();
       draws.set(trial.seed + passed, draw);
-      if (draw < rate) return { ...ended, hasFailed: true };
+      if (draw < (trial.isCalm === true ? calmRate : rate)) return { ...ended, hasFailed: true };
     }
     return { passed: trial.runs, hasFailed: false, spoiled: null, seeds: trial.runs };
   };
   for (let search = newSearch(model.bad); ; ) {
-    const step = nextStep(model.commits, search, null);
+    const step = controlledStep(model.commits, search, null);
     if ('end' in step) return { ...search, end: step.end, runs };
     search = withResult(search, step.trial, run(step.trial));
   }
