@@ -42,7 +42,7 @@ export function sharedLaunch(one: Launch, other: Launch, seen: SeenServers = 'ot
       return null;
     // Nobody sees which files a real container runs.
     const named = (own: readonly Word[]): readonly string[] =>
-      one.form === 'image' ? own.flatMap(({ path }) => path ?? []) : [];
+      one.form === 'image' ? own.flatMap(({ path, isData }) => (isData === true ? [] : (path ?? []))) : [];
     return { paths: [named(words), named(otherWords)], hasSameImageNames };
   }
   // The sources in a folder such as `.` do not make another build of a program that only keeps its data there.
@@ -62,20 +62,18 @@ function launchersIn(words: readonly Word[]): string {
 
 /** All that may configure a server besides its arguments. A script that writes files or pipes counts as a whole. */
 function configurationOf(launch: Launch, words: readonly Word[], keys: readonly string[]): unknown {
-  const { source, definition, form, settings } = launch;
+  const { source, definition, form, settings, image } = launch;
   const ofRoles = declaredRoles(definition).map(({ definition: role }) => {
     const [script = '', ...others] = orElse(
       () => JSON.parse(sampleLaunch(role, form, settings)) as readonly unknown[],
       [],
     );
-    const [text = '', ...rest] = [String(script), JSON.stringify(others), sampleOnce(role, settings)].map((one) =>
+    const origin = form === 'image' ? imageSource(role, settings, image) : null;
+    const beside = [others, nameOf(origin) === null ? origin : null, form === 'image' && role.containers];
+    const [text = '', ...rest] = [String(script), JSON.stringify(beside), sampleOnce(role, settings)].map((one) =>
       one.replaceAll(dirname(source), '.'),
     );
-    return [
-      /<|>(?!&)|(?<!\|)\|(?!\|)/.test(text) ? text : text.match(/(?<![\w-])\w+=\S*/g),
-      rest,
-      form === 'image' && role.containers,
-    ];
+    return [/<|>(?!&)|(?<!\|)\|(?!\|)/.test(text) ? text : text.match(/(?<![\w-])\w+=\S*/g), rest];
   });
   const files = words
     .flatMap(({ path }) => (path === null || holdsCode(path) ? [] : isFolder(path) ? configurationIn(path) : path))

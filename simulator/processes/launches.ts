@@ -28,9 +28,10 @@ export class Launches {
   /** Those of the first life that had any. */
   get firstServers(): readonly StartedProgram[] {
     const servers = this.#servers;
-    return servers
+    const first = servers
       .filter(({ life }) => life === servers[0]?.life)
       .map(({ program, folder, words }) => ({ program, folder, words }));
+    return [...new Map(first.map((one) => [JSON.stringify(one), one])).values()];
   }
 
   /** The inputs of the servers, and of all programs except their launchers. */
