@@ -173,8 +173,8 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   /** The host of each node; absent: all run on this machine. */
   readonly hosts?: Readonly<Record<string, string>> | undefined;
   /**
-   * Aborts with a `NodeLost` when somebody else has taken a node away, or as `LineRouter.broken`. Nothing that happens then is evidence.
-   * Absent: neither can happen.
+   * Aborts with a `NodeLost` when somebody else has taken a node away, as `LineRouter.broken`, or with a `UsageError` when a node has dialled
+   * another machine. Nothing that happens then is evidence. Absent: none of this can happen.
    */
   readonly lost?: AbortSignal | undefined;
   /** Absent: its nodes cannot be watched. */

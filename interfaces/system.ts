@@ -332,6 +332,8 @@ export interface ProcessSetup {
   readonly version?: VersionSource;
   /** Whether the command of a node starts named processes. They read `mayEndFile`, and are killed when it ends (default: false). */
   readonly hasNamedProcesses?: boolean;
+  /** Whether the nodes may connect to other machines (default: false). */
+  readonly reachesOutside?: boolean;
   /** The names of further ports on which a node listens (default: none). */
   readonly portNames?: readonly string[];
   /** For a node that chooses its ports and prints them: the ports in a line of its log; null for other lines. */

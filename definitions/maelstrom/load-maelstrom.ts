@@ -118,7 +118,8 @@ function opened(loaded: LoadedDefinition, plan: DefinedRunPlan): PlannedTest {
     system: {
       ...system,
       ...(plan.schedule.kind === 'scenes' && { quorums: majorities(plan.nodes.length) }),
-      process: { ...system.process, router: (place) => nodes.open(place) },
+      // Such a program has no definition that could allow it.
+      process: { ...system.process, reachesOutside: true, router: (place) => nodes.open(place) },
       prepare: () => nodes.prepare(),
       failedStart: (failure) => nodes.failedStart(failure),
     },

@@ -52,6 +52,7 @@ function changingProcess([first, own]: readonly [ProcessSetup, ProcessSetup], up
   return {
     ...first,
     hasNamedProcesses: first.hasNamedProcesses === true || own.hasNamedProcesses === true,
+    reachesOutside: first.reachesOutside === true && own.reachesOutside === true,
     files: (start) => of(start.node).files?.(start) ?? {},
     command: (start) => of(start.node).command(start),
   };

@@ -104,6 +104,7 @@ export function processSetup(
   return {
     ...(versions !== undefined && version !== undefined && { version: { version, ...versions } }),
     hasNamedProcesses: processes.length > 0,
+    reachesOutside: definition.reachesOutside === true,
     portNames: Object.keys(definition.ports ?? {}),
     files: (start) =>
       called(

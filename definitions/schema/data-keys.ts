@@ -92,7 +92,7 @@ export const dataKeys: is.Shape = {
   profiles: optional(list(text), 'The Compose profiles to enable (default: `COMPOSE_PROFILES`).'),
   reachesOutside: optional(
     flag,
-    'Whether the containers that a run starts may reach other machines, and servers on your own (default: false).',
+    'Whether the system may reach other machines, and the containers that a run starts also servers on your own (default: false).',
     'Builds always may, and simulated services never do.',
   ),
   services: optional(

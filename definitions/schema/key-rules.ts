@@ -52,14 +52,6 @@ function* originRules(keys: Keys): Iterable<Problem> {
     yield broken('profiles', '"profiles" belong to "compose"; add it, or remove them.');
   if (keys.jobs !== undefined && keys.compose === undefined)
     yield broken('jobs', '"jobs" belong to "compose"; add it, or remove them.');
-  const startsContainers = [keys, ...Object.values(keys.roles ?? {})].some((level: Keys) =>
-    [level.packages, level.image, level.dockerfile, level.compose, level.versions].some((one) => one !== undefined),
-  );
-  if (keys.reachesOutside !== undefined && !startsContainers)
-    yield broken(
-      'reachesOutside',
-      '"reachesOutside" has no effect, because only the containers that a run starts have closed networks; remove it.',
-    );
   if (keys.services !== undefined && !isExternal(keys))
     yield broken('services', '"services" selects nodes of "compose" or "containers"; add one of them, or remove it.');
   if (keys.once !== undefined && isExternal(keys))

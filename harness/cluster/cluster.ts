@@ -34,6 +34,7 @@ import { Node } from './node.ts';
 import { NodeFolders } from './node-folders.ts';
 import { NodeListeners } from './node-listeners.ts';
 import { NodeNotReady } from './node-not-ready.ts';
+import { OutsideWatch } from './outside-watch.ts';
 import { RefusedCluster } from './refused-cluster.ts';
 import { SideCrashes } from './side-crashes.ts';
 import { StartOrder } from './start-order.ts';
@@ -136,6 +137,7 @@ class NodeCluster implements Cluster {
   readonly #assertions: ClusterAssertions;
   readonly #unexpectedExits: UnexpectedExit[] = [];
   readonly #sideCrashes: SideCrashes;
+  readonly #outside: OutsideWatch | null;
   readonly #wereReady = new Set<string>();
   readonly #deviations = new Set<string>();
   /** Null until `collect`. */
@@ -156,7 +158,9 @@ class NodeCluster implements Cluster {
     this.traps = resources.traps;
     this.calls = resources.calls;
     this.gate = resources.gate;
-    this.lost = resources.lost ?? resources.router?.broken;
+    this.#outside = resources.outside ? new OutsideWatch(resources.outside, system.secrets) : null;
+    const losses = [resources.lost, resources.router?.broken, this.#outside?.refused].flatMap((one) => one ?? []);
+    this.lost = losses.length === 0 ? undefined : AbortSignal.any(losses);
     this.#listeners = resources.listeners ?? new NodeListeners();
     this.listen = this.#listeners.listen;
     this.#sideCrashes = new SideCrashes({
@@ -193,7 +197,16 @@ class NodeCluster implements Cluster {
     this.#costs = parts.isSimulated === true ? null : new CostSampler(resources, this.clock);
   }
 
-  async start(signal: AbortSignal): Promise<void> {
+  /** A dial to another machine is the cause to report, also if the start fails for lack of its answer. */
+  start(signal: AbortSignal): Promise<void> {
+    const outside = this.#outside;
+    if (outside === null) return this.#start(signal);
+    return this.#start(AbortSignal.any([signal, outside.refused]))
+      .then(() => outside.check())
+      .finally(() => outside.refused.throwIfAborted());
+  }
+
+  async #start(signal: AbortSignal): Promise<void> {
     const { system, readyTimeoutMs, firstStartFaults: faults } = this.#parts;
     for (const { driver } of this.#members) if (driver.fillData !== undefined) await driver.fillData(signal);
     const startAll = async (timeoutMs: number, until: AbortSignal): Promise<void> => {
@@ -230,6 +243,7 @@ class NodeCluster implements Cluster {
     await this.#resources.proxies?.ready(readyTimeoutMs, signal);
     await allOrFirstFailure(this.#first.map(async ({ serverClocks }) => serverClocks?.check?.()));
     const [prepared] = this.#members;
+    if (this.#outside !== null) await this.#outside.check();
     system.onStage?.('first operation');
     await withNodeLog(this, async () => prepared && system.prepare?.(prepared.address, signal), { system, signal });
     for (const { driver } of system.startsSynced === true ? this.#first : []) {
@@ -357,6 +371,7 @@ class NodeCluster implements Cluster {
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#isRemoved) return;
     this.#costs?.[Symbol.dispose]();
+    this.#outside?.[Symbol.dispose]();
     void this.#sideCrashes.end();
     if (this.#parts.beforeRemoval !== undefined) await this.#parts.beforeRemoval();
     this.#resources.router?.end();
@@ -386,6 +401,7 @@ class NodeCluster implements Cluster {
   /** The nodes only listen so far. If one exits, that is the cause to report, and not the step that misses it. */
   async #performSteps(steps: FirstSteps, nodes: readonly Node[], signal: AbortSignal): Promise<void> {
     const { system, readyTimeoutMs } = this.#parts;
+    if (this.#outside !== null) await this.#outside.check();
     const beReady = (node: Node): Promise<void> => this.#firstReady(node, node.ready(readyTimeoutMs, signal), signal);
     for (const { node } of nodes) this.#wereReady.delete(node);
     await steps.perform(nodes, signal).catch(async (error: unknown) => {

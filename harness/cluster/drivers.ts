@@ -21,6 +21,7 @@ import type { LinkSteering } from './injectors/links/steered-link.ts';
 import type { NodeFaultInjectorParts } from './injectors/node-fault-injector.ts';
 import type { NodeFolders } from './node-folders.ts';
 import type { NodeListeners } from './node-listeners.ts';
+import type { OutsideDials } from './outside-watch.ts';
 import type { SideService } from './side-crashes.ts';
 
 /** A running process. `exited` rejects if the process can no longer be watched. `deviation`: what did not happen as planned. */
@@ -146,6 +147,8 @@ export type ClusterResources = Pick<
     dials?: () => readonly Readonly<{ from: string; to: string; count: number }>[];
     /** Begins to look for datagrams between nodes; absent: its links carry them, or its nodes send none. */
     watchDatagrams?: () => Disposable & Readonly<{ refuse(timeoutMs: number): Promise<void> }>;
+    /** Null or absent: the nodes have a closed network, or may reach other machines. */
+    outside?: OutsideDials | null;
     /** Holds the messages between nodes; null or absent: the cluster is not steered. */
     steering?: LinkSteering | null;
     /** Gets the events that the environment sees itself; absent: only starts and exits are seen. */

@@ -25,6 +25,7 @@ import { removeDisks } from '../injectors/disk/node-disk.ts';
 import type { NodeNetworks } from '../injectors/node-networks.ts';
 import type { NodeFolders } from '../node-folders.ts';
 import { SpareAddresses } from '../spare-addresses.ts';
+import { AttachedDials } from './attached-dials.ts';
 import { startProject } from './compose-project.ts';
 import { containerVariants } from './container-variants.ts';
 import { containersLabelled, serviceLabel } from './external-containers.ts';
@@ -43,6 +44,7 @@ export class ExternalCluster implements ClusterDriver {
   #relayed: RelayedLinks | null = null;
   #composed: ReadonlyMap<string, ComposedNode> = new Map();
   #networks: readonly NodeNetwork[] = [];
+  #outside: AttachedDials | null = null;
 
   constructor(parts: ExternalClusterParts) {
     this.#parts = parts;
@@ -80,7 +82,10 @@ export class ExternalCluster implements ClusterDriver {
     // What jobs have prepared is long on the disk when the power of a real machine fails.
     for (const { volumes } of this.#composed.values()) await volumes.disk?.sync();
     const restarting = system.roles.flatMap(({ nodes, restarts }) => (restarts === true ? nodes : []));
-    const links = new ExternalLinks(networks, { restarting, isRelayed: this.#parts.tunnelImage !== null });
+    const outside = await this.#attachedDials(networks);
+    this.#outside = outside;
+    const isRelayed = this.#parts.tunnelImage !== null;
+    const links = new ExternalLinks(networks, { restarting, isRelayed, onlyTo: outside?.inside ?? null });
     const tunnelOf = this.#tunnels(networks);
     const keyPrefix = isAttached ? `${name.slice(-6)}-` : '';
     const clockAgent = await startClockContainer(this.#parts); // it is removed with the other containers
@@ -130,7 +135,7 @@ export class ExternalCluster implements ClusterDriver {
     const sideServices = [...containers].flatMap(([service, id]) =>
       system.nodes.includes(service) ? [] : sideContainer(service, docker.getContainer(id), secrets),
     );
-    return { drivers, sideServices, links, networks: { silence, ...(!isAttached && { move }) }, ...relayed };
+    return { drivers, sideServices, links, outside, networks: { silence, ...(!isAttached && { move }) }, ...relayed };
   }
 
   async blockedAttempts(): Promise<readonly SeenAttempt[]> {
@@ -147,14 +152,26 @@ export class ExternalCluster implements ClusterDriver {
     return attemptsInCluster(services, { docker, name, secrets: system.secrets });
   }
 
-  remove(): Promise<void> {
+  async remove(): Promise<void> {
     const { engine, name, place, releaseImages } = this.#parts;
+    await this.#outside?.endWaiting();
     this.#relayed?.[Symbol.dispose]();
     return removeCluster(engine.docker, name, async () => {
       for (const { joined } of this.#joined.splice(0)) await joined[Symbol.asyncDispose]();
       await removeDisks(place.directory);
       await releaseImages();
     });
+  }
+
+  /** Null: the run has closed the networks itself, or they may be open. */
+  async #attachedDials(nodes: readonly NodeNetwork[]): Promise<AttachedDials | null> {
+    const { engine, source, system, name, holderImage: image, packetFilter, labels } = this.#parts;
+    if (!('containers' in source) || system.container?.reachesOutside === true) return null;
+    const { docker } = engine;
+    const shared = { docker, image, packetFilter, labels, all: () => nodes };
+    const sideNetwork = (node: string, id: string): NodeNetwork =>
+      new NodeNetwork({ ...shared, node, container: docker.getContainer(id), name: `${name}-${id.slice(0, 12)}` });
+    return AttachedDials.open({ engine, label: source.containers, nodes, sideNetwork });
   }
 
   /** Each start of a container gives it a new network, which needs a new tunnel. */
@@ -243,9 +260,13 @@ class ExternalLinks extends LinkFilter {
 
   constructor(
     networks: readonly NodeNetwork[],
-    { restarting, isRelayed }: Readonly<{ restarting: readonly string[]; isRelayed: boolean }>,
+    {
+      restarting,
+      isRelayed,
+      onlyTo,
+    }: Readonly<{ restarting: readonly string[]; isRelayed: boolean; onlyTo: readonly string[] | null }>,
   ) {
-    super(networks, { ports: null, ...(isRelayed && { tunnelPort }) });
+    super(networks, { ports: null, onlyTo, dials: 'drop', ...(isRelayed && { tunnelPort }) });
     this.#restarting = restarting;
   }
 

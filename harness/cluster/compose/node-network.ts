@@ -2,12 +2,14 @@ import type Docker from 'dockerode';
 import type { ContainerInspectInfo } from 'dockerode';
 import { OperatingError, UsageError } from '#foundation';
 import type { Address, ClusterNode, Contacts } from '#interfaces';
+import { containerState } from '../docker/container-life.ts';
 import { agentLines, agentStream, FilterAgent, filterAgentOptions } from '../docker/filter-agent.ts';
 import { filterRights } from '../docker/filter-rights.ts';
 import type { DialOutcome, PacketFilter } from '../docker/holder/protocol.ts';
 import type { FilteredNetwork } from '../docker/link-filter.ts';
 import { removeContainer } from '../docker/remove-cluster.ts';
 import { type LinkCounters, ruleNames } from '../docker/rule-set.ts';
+import { runInContainer } from '../docker/run-in-container.ts';
 import { hostNames } from './host-names.ts';
 import { containerPorts, publishedPorts } from './ports.ts';
 
@@ -120,28 +122,30 @@ export class NodeNetwork implements FilteredNetwork {
   /** Joins the network of the running container and restores the rules. */
   async join(): Promise<void> {
     await this.locate();
-    const { docker, name, image, packetFilter, labels } = this.#parts;
     const before = this.#helper;
-    this.#helpersCount += 1;
-    const helper = await docker.createContainer({
-      name: `${name}-${this.node}-filter-${this.#helpersCount}`,
-      Image: image,
-      Labels: { ...labels },
-      ...filterAgentOptions(packetFilter),
-      HostConfig: { NetworkMode: `container:${this.container.id}`, ...filterRights },
-    });
-    const agent = new FilterAgent(this.node, agentLines(docker, await agentStream(helper)));
-    await helper.start().catch(async (error: unknown) => {
-      await removeContainer(docker, helper.id);
-      throw error;
-    });
-    this.#helper = helper;
+    const agent = await this.#startAgent();
     if (before === null && / ?-A /.test(await agent.savedRules())) {
       throw new UsageError(`${this.node} cannot be a node: it has its own packet filter rules.`);
     }
     this.#agent = agent;
     if (this.#rules !== '') await agent.setRules(this.#rules);
-    if (before !== null) await removeContainer(docker, before.id);
+    if (before !== null) await removeContainer(this.#parts.docker, before.id);
+  }
+
+  /** Joins the network of a container that is no node, only to read it. A container that has ended meanwhile has none. */
+  async visit(): Promise<void> {
+    this.#agent = await this.#startAgent().catch(async (error: unknown) => {
+      const state = await containerState(this.container);
+      if (state?.Running === true && !state.Restarting) throw error;
+      return null;
+    });
+  }
+
+  /** The addresses under which an engine in a virtual machine offers the machine of the user. */
+  async hostOfEngine(): Promise<readonly string[]> {
+    await this.join();
+    const script = 'getent ahostsv4 host.docker.internal || true';
+    return (this.#helper === null ? '' : await runInContainer(this.#helper, script, {})).match(/^[\d.]+/gm) ?? [];
   }
 
   /** @throws OperatingError RULES_LOST when the rules are not in force */
@@ -173,6 +177,11 @@ export class NodeNetwork implements FilteredNetwork {
     return (await this.#ask((agent) => agent.unanswered())) ?? [];
   }
 
+  /** The kernel's tables of TCP sockets. */
+  async sockets(): Promise<string> {
+    return (await this.#ask((agent) => agent.ask({ kind: 'sockets' }))) ?? '';
+  }
+
   /** It has addresses in place of names. */
   async contacts(): Promise<Contacts> {
     const text = await this.#ask((agent) => agent.ask({ kind: 'contacts' }));
@@ -181,6 +190,25 @@ export class NodeNetwork implements FilteredNetwork {
 
   async dial(host: string, port: number, timeoutMs: number, localPort?: number): Promise<DialOutcome> {
     return (await this.#ask((agent) => agent.dial(host, port, timeoutMs, localPort))) ?? 'silent';
+  }
+
+  async #startAgent(): Promise<FilterAgent> {
+    const { docker, name, image, packetFilter, labels } = this.#parts;
+    this.#helpersCount += 1;
+    const helper = await docker.createContainer({
+      name: `${name}-${this.node}-filter-${this.#helpersCount}`,
+      Image: image,
+      Labels: { ...labels },
+      ...filterAgentOptions(packetFilter),
+      HostConfig: { NetworkMode: `container:${this.container.id}`, ...filterRights },
+    });
+    const agent = new FilterAgent(this.node, agentLines(docker, await agentStream(helper)));
+    await helper.start().catch(async (error: unknown) => {
+      await removeContainer(docker, helper.id);
+      throw error;
+    });
+    this.#helper = helper;
+    return agent;
   }
 
   /** A restart may replace the agent before it answers. Then the new one is asked. */

@@ -38,6 +38,9 @@ export function routesBetween(
   });
 }
 
+/** The rules that no fault changes. */
+type LastingRules = Pick<RuleSetRequest, 'tunnelPort' | 'controlPort' | 'onlyTo' | 'dials'>;
+
 /** Cuts links with the packet filters of all nodes. Changes are in force when their promise resolves. */
 export class LinkFilter implements CuttableLinks {
   readonly #holders: readonly FilteredNetwork[];
@@ -45,14 +48,11 @@ export class LinkFilter implements CuttableLinks {
   readonly #silences = new Map<string, RuleSetRequest['silence']>();
   /** Null: the ports of the nodes are not known. */
   readonly ports: NodePorts | null;
-  readonly #exempt: Pick<RuleSetRequest, 'tunnelPort' | 'controlPort' | 'onlyTo'>;
+  readonly #exempt: LastingRules;
 
   constructor(
     holders: readonly FilteredNetwork[],
-    {
-      ports,
-      ...exempt
-    }: Readonly<{ ports: NodePorts | null }> & Pick<RuleSetRequest, 'tunnelPort' | 'controlPort' | 'onlyTo'>,
+    { ports, ...exempt }: Readonly<{ ports: NodePorts | null }> & LastingRules,
   ) {
     this.#exempt = exempt;
     this.#holders = holders;

@@ -1,5 +1,6 @@
 import type { CutLink } from '#interfaces';
 import { clientsSender } from '#nemesis';
+import { nameServerPort } from '../outside-connections.ts';
 
 export type RuleSetRequest = Readonly<{
   /** Address of each peer of the node; several are separated by commas. */
@@ -18,6 +19,8 @@ export type RuleSetRequest = Readonly<{
   controlPort?: number | null;
   /** The only addresses to which the node may open a connection. It closes a network that cannot be internal. Null or absent: any. */
   onlyTo?: readonly string[] | null;
+  /** Narrows `onlyTo` to new TCP connections that are no lookups, and says what happens to those. Absent: all packets are dropped. */
+  dials?: 'drop' | 'reset';
 }>;
 
 /** The numbers of received and dropped packets from one sender. `probes`: those of the dropped ones that were probes. */
@@ -31,6 +34,8 @@ export const badLinkProbePort = 8;
 export const probeSources = { first: 61_000, count: 1000 } as const;
 /** The packets that `silence` has dropped are counted under this name, which no node can have. */
 export const silenceCounter = '(silence)';
+
+const actions = { drop: 'DROP', reset: 'REJECT --reject-with tcp-reset' } as const;
 
 /**
  * All rules of a node's packet filter, for `iptables-restore`. Each link to the node has a rule that counts passing packets. A cut
@@ -65,22 +70,22 @@ function portRules({ peers, cutSenders, cutPorts = [] }: RuleSetRequest): readon
 }
 
 /** They come last, so that they let nothing pass that a fault drops. The answers to clients pass, whatever address those have. */
-function closingRules({ onlyTo = null }: RuleSetRequest): readonly string[] {
+function closingRules({ onlyTo = null, dials }: RuleSetRequest): readonly string[] {
   if (onlyTo === null) return [];
-  const allowed = ['-o lo', `-d ${onlyTo.join(',')}`, '-p tcp ! --syn'];
-  return [...allowed.map((match) => `-A OUTPUT ${match} -j ACCEPT`), '-A OUTPUT -j DROP'];
+  const allowed = ['-o lo', `-d ${onlyTo.filter((one) => !one.includes(':')).join(',')}`, '-p tcp ! --syn'];
+  const rest = dials === undefined ? '-j DROP' : `-p tcp ! --dport ${nameServerPort} -j ${actions[dials]}`;
+  return [...allowed.map((match) => `-A OUTPUT ${match} -j ACCEPT`), `-A OUTPUT ${rest}`];
 }
 
 /** The probes of partitions pass. So do datagrams, because their sender would get an error. */
 function silenceRules({ peers, silence }: RuleSetRequest): readonly string[] {
   if (silence === undefined) return [];
-  const action = silence === 'drop' ? 'DROP' : 'REJECT --reject-with tcp-reset';
   const counted = `-m comment --comment dropped:${silenceCounter}`;
   return [
     '-A INPUT -i lo -j ACCEPT', // such a reset has the address of the peer
     `-A OUTPUT -p tcp --dport ${badLinkProbePort}:${probePort} -j ACCEPT`,
     ...Object.values(peers).flatMap((address) => [
-      `-A OUTPUT -d ${address} -p tcp ${counted} -j ${action}`,
+      `-A OUTPUT -d ${address} -p tcp ${counted} -j ${actions[silence]}`,
       `-A OUTPUT -d ${address} -p icmp -j DROP`,
     ]),
   ];

@@ -13,6 +13,7 @@ import type { NodeFolders } from '../node-folders.ts';
 import { ConnectionSenders } from './connection-senders.ts';
 import { LostDatagrams, type ProxiedPort } from './lost-datagrams.ts';
 import { NamedPort } from './named-port.ts';
+import { ProcessDials } from './process-dials.ts';
 import { ProcessDriver, type ProcessDriverParts } from './process-driver.ts';
 import { socketLookup } from './socket-lookup.ts';
 import { watchedLinks } from './watched-links.ts';
@@ -77,7 +78,8 @@ export class ProcessCluster implements ClusterDriver {
     );
     this.#drivers = drivers;
     process.on('exit', this.#killAll);
-    if (router !== undefined) return { drivers, links: router, router, gate: router.gate };
+    const outside = setup.reachesOutside === true ? null : new ProcessDials(drivers);
+    if (router !== undefined) return { drivers, links: router, router, gate: router.gate, outside };
     networks.set('', network);
     for (const [name, port] of this.#namedPorts) networks.set(name, port.network);
     const links = system.records === undefined ? watchedLinks(networks, drivers) : network;
@@ -100,7 +102,7 @@ export class ProcessCluster implements ClusterDriver {
     });
     const resources = { drivers, links, badLinks: quality?.links ?? null, proxies: network, dials, steering, gate };
     const mayUseUdp = system.records === undefined && nodes.length > 1;
-    return { ...resources, ...(mayUseUdp && { watchDatagrams: () => new LostDatagrams(proxied) }) };
+    return { ...resources, outside, ...(mayUseUdp && { watchDatagrams: () => new LostDatagrams(proxied) }) };
   }
 
   /** @throws OperatingError NODE_NOT_STOPPED when a process outlives SIGKILL. It stays recorded for `clean`. */

@@ -18,6 +18,8 @@ export async function performOnNetwork(request: HolderRequest, packetFilter: str
       return connectedPeers();
     case 'contacts':
       return contacts();
+    case 'sockets':
+      return tcpTables();
     case 'unanswered':
       await noteUnanswered();
       return JSON.stringify([...unanswered]);

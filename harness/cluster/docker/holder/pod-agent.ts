@@ -98,6 +98,7 @@ async function perform(request: PodRequest | HolderRequest): Promise<string> {
     case 'ports':
     case 'peers':
     case 'contacts':
+    case 'sockets':
     case 'unanswered':
       return performOnNetwork(request, 'nft');
   }

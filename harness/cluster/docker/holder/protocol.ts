@@ -13,12 +13,12 @@ export type HolderRequest =
       timeoutMs: number;
       localPort?: number | undefined;
     }>
-  | Readonly<{ id: number; kind: 'ports' | 'peers' | 'contacts' | 'unanswered' }>;
+  | Readonly<{ id: number; kind: 'ports' | 'peers' | 'contacts' | 'unanswered' | 'sockets' }>;
 
 /** `connected` and `refused`: packets passed in both directions; `silent`: there was no response in time. */
 export type DialOutcome = 'connected' | 'refused' | 'silent';
 
-/** The response to a request: a JSON line, in any order. `text`: the counters, the outcome of a dial, or the
+/** The response to a request: a JSON line, in any order. `text`: the counters, the tables of sockets, the outcome of a dial, or the
  * ports, peers, contacts or unanswered connections as JSON. */
 export type HolderAnswer = Readonly<{ id: number; text: string }> | Readonly<{ id: number; error: string }>;
 
