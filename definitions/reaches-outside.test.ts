@@ -1,19 +1,12 @@
 import { expect, test } from 'vitest';
-import type { ContainerSetup } from '#interfaces';
+import type { ContainerSetup, ProcessSetup } from '#interfaces';
 import type { SystemDefinition } from './definition.ts';
 import { withFirstBuild } from './nodes/first-build.ts';
 import { brokenRules } from './schema/key-rules.ts';
 import { withChecksOf } from './with-checks-of.ts';
 
-test.each<[object, boolean]>([
-  [{ image: 'kv' }, true],
-  [{ compose: 'c.yaml' }, true],
-  [{ roles: { api: { dockerfile: '.' } } }, true],
-  [{ containers: 'app=kv' }, false],
-  [{ process: 'kv' }, false],
-])('the key is accepted only if a run starts the containers: %j', (keys, isAccepted) => {
-  const problems = brokenRules({ ...keys, reachesOutside: false });
-  expect(problems.every(({ path }) => path[0] !== 'reachesOutside')).toBe(isAccepted);
+test.each([{ image: 'kv' }, { containers: 'app=kv' }, { process: 'kv' }])('the key is accepted with %j', (keys) => {
+  expect(brokenRules({ ...keys, reachesOutside: true }).map(({ path }) => path[0])).not.toContain('reachesOutside');
 });
 
 test.each([
@@ -32,4 +25,7 @@ test.each([
   });
   const { container } = withFirstBuild({ first: setupsOf(earlier), own: setupsOf(tested) }, new Set());
   expect(container?.reachesOutside).toBe(isOpen);
+  const localOf = (reachesOutside?: boolean) => ({ process: { reachesOutside } as ProcessSetup });
+  const { process } = withFirstBuild({ first: localOf(earlier), own: localOf(tested) }, new Set());
+  expect(process?.reachesOutside).toBe(isOpen);
 });

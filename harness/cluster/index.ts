@@ -81,6 +81,7 @@ export { runDirectories } from './left-overs/remove-left-overs.ts';
 export { removeAbandonedCheckouts, ScratchCheckout } from './left-overs/scratch-checkout.ts';
 export { NodeListeners } from './node-listeners.ts';
 export { NodeNotReady } from './node-not-ready.ts';
+export { DialledOutside } from './outside-watch.ts';
 export { RefusedCluster } from './refused-cluster.ts';
 export { checkNamespace } from './remote/check-namespace.ts';
 export { JobPod } from './remote/job-pod.ts';

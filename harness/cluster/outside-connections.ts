@@ -2,13 +2,14 @@
 import { BlockList, isIPv4, SocketAddress } from 'node:net';
 import { networkInterfaces } from 'node:os';
 
-/** `target`: `address:port`. `inode` is `0` once the program has closed it. `isWaiting`: it has no answer yet. */
-export type OutsideConnection = Readonly<{ target: string; inode: string; isWaiting: boolean }>;
+/** `target`: `address:port`. `ends` tells it from all others. `inode` is `0` once the program has closed it. `isWaiting`: it has no answer yet. */
+export type OutsideConnection = Readonly<{ target: string; ends: string; inode: string; isWaiting: boolean }>;
 
 /** A lookup writes nothing, and a long answer comes over TCP. */
 export const nameServerPort = 53;
 
-const row = /^ *\d+: (\w+):(\w{4}) (\w+):(\w{4}) (\w\w)(?: +\S+){5} +(\d+)/gm;
+/** It skips the connections to 127.0.0.1, of which a busy run leaves many thousands. */
+const row = /^ *\d+: (\w+):(\w{4}) (?!(?:0{16}FFFF0000)?0100007F:)(\w+):(\w{4}) (\w\w)(?: +\S+){5} +(\d+)/gm;
 const states = { waiting: '02', listening: '0A' } as const;
 
 /** Reads the tables of one network. It remembers the ports of servers, because a connection that one has accepted can outlast it. */
@@ -36,7 +37,7 @@ export class OutsideConnections {
       if (!outside.has(remote) || local === remote || this.#served.has(localPort) || port === nameServerPort) return [];
       const address = addressIn(remote);
       const target = `${isIPv4(address) ? address : `[${address}]`}:${port}`;
-      return { target, inode, isWaiting: state === states.waiting };
+      return { target, ends: `${localPort} ${target}`, inode, isWaiting: state === states.waiting };
     });
   }
 

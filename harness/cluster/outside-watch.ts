@@ -4,7 +4,19 @@ import { hiddenSecrets, type Secrets, SystemClock, UsageError } from '#foundatio
 export type OutsideDial = Readonly<{ service: string; target: string }>;
 
 /** Shows the dials of services whose network the run has not made, and so cannot close. */
-export type OutsideDials = Readonly<{ everyMs: number; find(): Promise<OutsideDial | undefined> }>;
+export type OutsideDials = Readonly<{
+  everyMs: number;
+  find(): Promise<OutsideDial | undefined>;
+  /** Keeps the services from going on until the cluster is removed, because a step of its start may be repeated for long. */
+  halt(): Promise<void>;
+}>;
+
+/** No trouble of the machine explains it, and no other try may follow. */
+export class DialledOutside extends UsageError {}
+
+/** The pause is this many times as long as a slow look, up to `pauseMsMax`, so that large tables do not take a processor from the nodes. */
+const pauseFactor = 3;
+const pauseMsMax = 1000;
 
 /** Refuses a cluster as soon as one of its services is seen to dial another machine, because the test could write to a real server. */
 export class OutsideWatch implements Disposable {
@@ -20,12 +32,12 @@ export class OutsideWatch implements Disposable {
     this.#repeat().catch(() => undefined); // it ends with the watch
   }
 
-  /** Aborts with a UsageError. */
+  /** Aborts with a `DialledOutside`. */
   get refused(): AbortSignal {
     return this.#refusal.signal;
   }
 
-  /** Looks once more, after the look that is under way. @throws UsageError */
+  /** Looks once more, after the look that is under way. @throws DialledOutside */
   async check(): Promise<void> {
     const look = this.#looked.then(() => this.#look());
     this.#looked = look.catch(() => undefined);
@@ -38,9 +50,12 @@ export class OutsideWatch implements Disposable {
   }
 
   async #repeat(): Promise<void> {
-    for (const clock = new SystemClock(); !this.refused.aborted; ) {
-      await clock.sleep(this.#dials.everyMs, this.#over.signal);
+    const clock = new SystemClock();
+    for (let lookMs = 0; !this.refused.aborted; ) {
+      await clock.sleep(Math.max(this.#dials.everyMs, Math.min(pauseMsMax, pauseFactor * lookMs)), this.#over.signal);
+      const beganNs = clock.nowNs();
       await this.check().catch(() => undefined); // a node may be between two lives
+      lookMs = (clock.nowNs() - beganNs) / 1e6;
     }
   }
 
@@ -49,9 +64,10 @@ export class OutsideWatch implements Disposable {
     if (found === undefined) return;
     const target = hiddenSecrets(found.target, this.#secrets);
     this.#refusal.abort(
-      new UsageError(
+      new DialledOutside(
         `${found.service} has dialled another machine, at ${target}, and a test must not write to a real server. Give it a server on this machine, or write "reachesOutside: true" in the definition.`,
       ),
     );
+    await this.#dials.halt().catch(() => undefined); // the removal of the cluster follows anyway
   }
 }

@@ -1,5 +1,5 @@
 import { NodeLost } from '#foundation';
-import { RefusedCluster, startWatchdog } from '#harness/cluster';
+import { DialledOutside, RefusedCluster, startWatchdog } from '#harness/cluster';
 import { workloadOfRun } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import { type RunLoss, type RunObservations, type StoredRun, storeJson } from '#harness/stored';
@@ -63,7 +63,7 @@ export async function testCluster(run: StoredRun, execution: RunExecution): Prom
     }
     if (error instanceof NodeLost)
       return storeJson(run.files.loss, { version: 1, sentence: error.message } satisfies RunLoss);
-    if (signal.aborted || !(await runner.explains(error))) throw error;
+    if (signal.aborted || error instanceof DialledOutside || !(await runner.explains(error))) throw error;
     if (hasObservations || error instanceof RefusedCluster) return;
     // The judge still has to see the crashes so far.
     const seen = { unexpectedExits: started?.unexpectedExits() ?? [], assertions: undefined };

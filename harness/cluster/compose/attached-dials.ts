@@ -63,7 +63,7 @@ export class AttachedDials implements OutsideDials {
   }
 
   /** Resets the connections that wait at the filters. They would get through, with their requests, as soon as the rules are gone. */
-  async endWaiting(): Promise<void> {
+  async halt(): Promise<void> {
     const resetting = ruleSet({ peers: {}, cutSenders: [], ports: null, onlyTo: this.inside, dials: 'reset' });
     const end = async (node: NodeNetwork): Promise<void> => {
       const isDone = async (): Promise<boolean> => !(await this.#connectionsOf(node)).some((one) => one.isWaiting);

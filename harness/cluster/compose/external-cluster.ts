@@ -154,7 +154,7 @@ export class ExternalCluster implements ClusterDriver {
 
   async remove(): Promise<void> {
     const { engine, name, place, releaseImages } = this.#parts;
-    await this.#outside?.endWaiting();
+    await this.#outside?.halt();
     this.#relayed?.[Symbol.dispose]();
     return removeCluster(engine.docker, name, async () => {
       for (const { joined } of this.#joined.splice(0)) await joined[Symbol.asyncDispose]();
