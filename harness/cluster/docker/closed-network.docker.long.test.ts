@@ -157,6 +157,13 @@ describe('the networks of a Compose file', { tags: ['docker', 'compose'] }, () =
     expect(await cluster.blockedAttempts?.()).toEqual([]);
   });
 
+  test('are named if a service gives up at once and without a word', async () => {
+    const { address, port } = await database();
+    const giveUp = `net.connect(${port}, "${address}"); setTimeout(() => process.exit(1), 20)`;
+    const web = { image: await image(), entrypoint: ['node', '-e', giveUp] };
+    await expect(start({}, { services: { web } })).rejects.toThrow(`web tried to reach ${unseenAddress}`);
+  });
+
   test('are named if a service retries without a word until its start times out', async () => {
     const { address, port } = await database();
     const retry = `(function dial() { net.connect(${port}, "${address}").on("error", dial); })()`;

@@ -8,9 +8,8 @@ import { blockedAttempts, type SeenAttempt } from '../blocked-attempts.ts';
 import { hostNames } from '../compose/host-names.ts';
 import { containerFile } from './container-file.ts';
 import { ownContainer } from './controller/own-container.ts';
-import { gatewayMark } from './holder/protocol.ts';
 import { clusterLabel } from './labels.ts';
-import { askedNames } from './name-server.ts';
+import { heardInNetworks } from './name-server.ts';
 import { overlaps } from './subnet.ts';
 
 /** `container` owns the network of the service. `dialled`: as `FilterAgent.unanswered`. */
@@ -34,8 +33,8 @@ export async function attemptsInCluster(
   { docker, name, secrets }: Readonly<{ docker: Docker; name: string; secrets: Secrets | undefined }>,
 ): Promise<readonly SeenAttempt[]> {
   if (services.length === 0) return [];
-  const [asked, networks, controller, seen] = await Promise.all([
-    askedNames(docker, name),
+  const [{ asked, sought }, networks, controller, seen] = await Promise.all([
+    heardInNetworks(docker, name),
     networksOfCluster(docker, name),
     ownContainer(docker),
     Promise.all(
@@ -49,6 +48,7 @@ export async function attemptsInCluster(
   ]);
   const all = seen.map(({ inspected }) => inspected);
   const pools = networks.flatMap(({ IPAM }): readonly Pool[] => IPAM?.Config ?? []);
+  const gateways = pools.flatMap((pool) => pool.AuxiliaryAddresses?.[defaultRoute] ?? []);
   const traces = await Promise.all(
     seen.map(async ({ inspected, ...one }) => {
       // A container that has ended has only the address of its next start.
@@ -62,11 +62,9 @@ export async function attemptsInCluster(
         questions.toReversed().map((question) => [question.name, () => Date.now() - question.unixMs]),
       );
       const firstDomains = lookups.length === 0 ? [] : await firstDomainsOf(docker.getContainer(inspected.Id));
-      const dialled = one.dialled.filter((target) => target !== gatewayMark);
       return {
         ...one,
-        dialled,
-        hasSentOut: one.dialled.includes(gatewayMark),
+        hasSentOut: sought.some(({ sender, address }) => own.includes(sender) && gateways.includes(address)),
         hasFailed,
         lookups,
         firstAgoMs,

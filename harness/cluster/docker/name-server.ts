@@ -1,6 +1,7 @@
 /**
  * The engine passes on each name that it does not know, such as that of a killed service. In a closed network nobody would answer, and a
  * correct program would hang for 20 seconds. Some engines would ask the name server of this machine instead.
+ * Its container is in each closed network before any service, so it also hears who looks for the gateway.
  */
 import type Docker from 'dockerode';
 import { containerOutput } from './container-output.ts';
@@ -15,6 +16,15 @@ export type NameServerStart = Readonly<{
   signal: AbortSignal;
 }>;
 
+/** Prints the sender and the target of each different packet of ARP. Node has no such sockets, and each Debian image has Perl. */
+const arpListener = `$| = 1;
+socket(S, 17, 2, unpack("S", pack("n", 0x806))) or die "no socket for ARP: $!";
+print "${readyLine}\\n";
+while (defined recv(S, $packet, 64, 0)) {
+  $line = sprintf("arp %vd %vd\\n", unpack("x14 a4 x6 a4", $packet));
+  print $line unless $seen{$line}++;
+}`;
+
 /** Sends each question back with the flags for "no such name". It prints the sender, the name and the time of the first thousand different ones. */
 const program = `const socket = require('dgram').createSocket('udp4');
 const seen = new Set();
@@ -26,7 +36,7 @@ socket.on('message', (question, { port, address }) => {
   if (seen.size < 1000 && seen.size < seen.add(line).size) console.log(line, Date.now());
   question.writeUInt16BE(0x8583, 2);
   socket.send(question, port, address, () => {});
-}).bind(53, () => console.log('${readyLine}'))`;
+}).bind(53, () => require('child_process').spawn('perl', ['-e', process.argv[1]], { stdio: 'inherit' }).on('exit', () => process.exit(1)))`;
 
 /** Starts a name server that knows no name, at an address in each network. It is removed by its labels. @throws OperatingError */
 export async function startNameServer(
@@ -41,12 +51,12 @@ export async function startNameServer(
     Image: toolImage,
     Labels: { ...labels },
     User: '0:0',
-    Entrypoint: [installedInImage.node, '-e', program],
+    Entrypoint: [installedInImage.node, '-e', program, arpListener],
     Cmd: [],
     HostConfig: {
       NetworkMode: first.network,
       CapDrop: ['ALL'],
-      CapAdd: ['NET_BIND_SERVICE'],
+      CapAdd: ['NET_BIND_SERVICE', 'NET_RAW'],
       LogConfig: { Type: 'json-file', Config: {} },
     },
     NetworkingConfig: { EndpointsConfig: { [first.network]: at(first.address) } },
@@ -56,15 +66,24 @@ export async function startNameServer(
   await startHelper(container, signal);
 }
 
-/** The names that the name server of the cluster `name` was asked for, each with the address of its sender and its first time. */
-export async function askedNames(
-  docker: Docker,
-  name: string,
-): Promise<readonly Readonly<{ sender: string; name: string; unixMs: number }>[]> {
+/** `sender`: an address. `asked`: names, each with its first time. `sought`: the neighbours for which a packet has waited. */
+export type Heard = Readonly<{
+  asked: readonly Readonly<{ sender: string; name: string; unixMs: number }>[];
+  sought: readonly Readonly<{ sender: string; address: string }>[];
+}>;
+
+/** What the name server of the cluster `name` has heard. */
+export async function heardInNetworks(docker: Docker, name: string): Promise<Heard> {
   const output = await containerOutput(docker.getContainer(`${name}-names`), {});
-  return Array.from(output.matchAll(/^(\S+) (\S+) (\d+)$/gm), ([, sender = '', asked = '', time]) => ({
-    sender,
-    name: asked,
-    unixMs: Number(time),
-  }));
+  return {
+    asked: Array.from(output.matchAll(/^(\S+) (\S+) (\d+)$/gm), ([, sender = '', asked = '', time]) => ({
+      sender,
+      name: asked,
+      unixMs: Number(time),
+    })),
+    sought: Array.from(output.matchAll(/^arp (\S+) (\S+)$/gm), ([, sender = '', address = '']) => ({
+      sender,
+      address,
+    })),
+  };
 }

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { connect } from 'node:net';
-import { type DialOutcome, gatewayMark, type HolderRequest } from './protocol.ts';
+import { type DialOutcome, type HolderRequest } from './protocol.ts';
 
 /** Replaces the rules of the packet filter, reads their counters, or opens a connection like the node. */
 export async function performOnNetwork(request: HolderRequest, packetFilter: string): Promise<string> {
@@ -84,7 +84,6 @@ let openedCount = '';
  * The table of sockets is slow to read, so that happens only if the node has opened a connection since the last time.
  */
 export async function noteUnanswered(): Promise<void> {
-  if (await awaitsGateway()) unanswered.add(gatewayMark);
   // ActiveOpens is the fifth counter of TCP.
   const [, count = ''] =
     /^Tcp:(?: -?\d+){4} (\d+)/m.exec(await readFile('/proc/net/snmp', 'utf8').catch(() => '')) ?? [];
@@ -92,15 +91,6 @@ export async function noteUnanswered(): Promise<void> {
   openedCount = count;
   for (const [, hex = '', port = ''] of (await tcpTables()).matchAll(/^\s*\d+: \S+ \w*(\w{8}):(\w{4}) 02 /gm))
     unanswered.add(`${addressIn(hex)}:${Number.parseInt(port, 16)}`);
-}
-
-/** The kernel remembers for a minute that the gateway has not answered, whatever the packet was. */
-async function awaitsGateway(): Promise<boolean> {
-  const read = (name: string): Promise<string> => readFile(`/proc/net/${name}`, 'utf8').catch(() => '');
-  const silent: readonly string[] = (await read('arp')).match(/^\S+(?= +0x1 +0x0 )/gm) ?? [];
-  if (silent.length === 0) return false;
-  const [, gateway = ''] = /^\S+\t00000000\t(\w{8})/m.exec(await read('route')) ?? [];
-  return silent.includes(addressIn(gateway));
 }
 
 function addressIn(hex: string): string {

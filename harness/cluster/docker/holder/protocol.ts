@@ -21,6 +21,3 @@ export type DialOutcome = 'connected' | 'refused' | 'silent';
 /** The response to a request: a JSON line, in any order. `text`: the counters, the tables of sockets, the outcome of a dial, or the
  * ports, peers, contacts or unanswered connections as JSON. */
 export type HolderAnswer = Readonly<{ id: number; text: string }> | Readonly<{ id: number; error: string }>;
-
-/** Among the unanswered connections, it says that some packet has waited for the gateway. */
-export const gatewayMark = 'gateway';
