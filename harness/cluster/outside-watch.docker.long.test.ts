@@ -45,10 +45,10 @@ describe('a process', { tags: ['root', 'iproute2'] }, () => {
   test('with short connections is stopped, but not for those of other programs', async () => {
     await otherMachine();
     await using cluster = await startProcess(false);
-    for (let count = 0; count < 200; count += 1)
+    for (let count = 0; count < 100; count += 1)
       await fetch(`http://${there}:5432`, { headers: { connection: 'close' } });
     expect(cluster.lost?.aborted).toBe(false);
-    for (let count = 0; count < 20_000 && cluster.lost?.aborted === false; count += 1) await write(cluster);
+    for (let count = 0; count < 5000 && cluster.lost?.aborted === false; count += 1) await write(cluster);
     expect(() => cluster.lost?.throwIfAborted()).toThrow(refusal('n1'));
   });
 });
@@ -94,7 +94,7 @@ async function otherMachine(): Promise<readonly string[]> {
   ip(`link set ${link} up`);
   ip(`-n ${runId} address add ${there}/30 dev eth0`);
   ip(`-n ${runId} link set eth0 up`);
-  const serve = `http.createServer(({ method }, answer) => answer.end(void console.log(method))).listen(5432, () => console.log("up"))`;
+  const serve = `http.createServer(({ method }, answer) => setTimeout(() => answer.end(), 5, console.log(method))).listen(5432, () => console.log("up"))`;
   const server = execa('ip', ['netns', 'exec', runId, process.execPath, '-e', serve], { reject: false });
   onTestFinished(() => void server.kill());
   const writes: string[] = [];

@@ -17,7 +17,7 @@ export type AttachedProject = Readonly<{
   sideNetwork(service: string, id: string): NodeNetwork;
 }>;
 
-/** A connection repeats its first packet after 1, 3 and 7 seconds at the latest. */
+/** A young connection repeats its first packet within this time, and only then gets the reset. */
 const redialMs = 8000;
 
 /**
