@@ -61,6 +61,8 @@ export type UnexpectedExit = Readonly<{
   isStuck?: boolean;
   /** Whether it may have answered a SIGTERM that was sent to all processes of a cancelled job (default: false). */
   isOfCancelledJob?: boolean;
+  /** When the run started the node again, to see whether the system recovers; absent: it has not. */
+  restartedAtNs?: number;
 }>;
 
 /**
@@ -202,6 +204,8 @@ export interface Cluster extends AsyncDisposable, NodesInRoles {
   /** Brings the log of a node up to date, and returns its last lines. Absent: it has none. */
   logTail?(node: string): Promise<string>;
   unexpectedExits(): readonly UnexpectedExit[];
+  /** Starts nodes again that have crashed, and gives them the time of a start. One that is not ready by then is no error. Absent: it cannot. */
+  restartCrashed?(nodes: readonly string[], signal: AbortSignal): Promise<void>;
   /** Whether the node has exited unexpectedly, and nobody will restart it. Absent: that is not known. */
   hasExitedForGood?(node: string): boolean;
   /** Complete after `collect`. Absent: none. */

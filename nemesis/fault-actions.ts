@@ -26,6 +26,8 @@ export type FaultActionsParts = Readonly<{
   calm?: (() => AbortSignal) | undefined;
   /** It aborts when the calm will never end (default: each may end). */
   ended?: AbortSignal | undefined;
+  /** The last step of the final heal (default: crashed nodes stay down). */
+  restartCrashed?: ((noted: NotedFault) => Promise<void>) | undefined;
 }>;
 
 const calmEveryMs = 100;
@@ -144,9 +146,11 @@ export class FaultActions {
 
   /** Also runs after an abort. The injector has its own deadlines. `settle` runs before the audit, which reports what it leaves open. */
   async healAndAudit(settle?: () => Promise<void>): Promise<void> {
+    const { restartCrashed } = this.#parts;
     const unaborted = new AbortController().signal;
     try {
       await this.undoAll(unaborted);
+      if (restartCrashed !== undefined) await restartCrashed(this.noted('after-crash'));
       this.record('heal-all', { phase: 'heal-all' });
     } catch (error) {
       this.record('heal-all', { phase: 'heal-all', ...failureOf(error) });

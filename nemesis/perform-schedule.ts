@@ -64,6 +64,7 @@ export type SchedulePerformance = Readonly<{
   signal: AbortSignal;
   calm?: FaultActionsParts['calm'];
   ended?: FaultActionsParts['ended'];
+  restartCrashed?: FaultActionsParts['restartCrashed'];
   /** Is called when a client has missed the write that `quorum:old-data` loses. The caller then aborts `ended`. */
   onLostWrite?: (() => void) | undefined;
   /** Is called if a node does not come back from a fault, and the schedule then ends. Absent: it goes on. */
@@ -110,6 +111,7 @@ class Performer {
     signal,
     calm,
     ended,
+    restartCrashed,
     onLostWrite,
     onLostNode,
     outlast,
@@ -120,7 +122,7 @@ class Performer {
     this.#schedule = schedule;
     this.#cluster = cluster;
     this.#quorums = quorums;
-    this.#actions = new FaultActions({ schedule, cluster, recorder, signal, calm, ended });
+    this.#actions = new FaultActions({ schedule, cluster, recorder, signal, calm, ended, restartCrashed });
     this.#directClients = directClients;
     this.#sceneClients = sceneClients;
     this.#isRealTime = isRealTime;

@@ -285,6 +285,19 @@ class NodeCluster implements Cluster {
     return this.#unexpectedExits;
   }
 
+  async restartCrashed(nodes: readonly string[], signal: AbortSignal): Promise<void> {
+    const exits = this.#unexpectedExits;
+    const restart = async (node: Node): Promise<void> => {
+      const [restartedAtNs, count] = [this.clock.nowNs(), exits.length];
+      if (!(await node.startAfterCrash())) return;
+      for (const [place, exit] of exits.slice(0, count).entries())
+        if (exit.node === node.node) exits[place] = { ...exit, restartedAtNs };
+      // The recovery of the run waits for it again, and tells why it is not ready.
+      await node.ready(this.#parts.readyTimeoutMs, signal).catch(() => undefined);
+    };
+    await allOrFirstFailure(nodes.map((node) => restart(this.#named(node))));
+  }
+
   hasExitedForGood(node: string): boolean {
     return this.#named(node).hasExitedForGood;
   }

@@ -200,6 +200,16 @@ export class Node extends DrivenNode implements FaultyNode, StatedNode {
     }
   }
 
+  /** It does not wait until the node is ready. False: a fault has taken the node out of the cluster. */
+  async startAfterCrash(): Promise<boolean> {
+    const { wanted } = this.upkeep;
+    if (wanted === null) return false;
+    // A wrapper may have outlived its server.
+    if (this.isRunning && this.#current?.crash !== undefined) await this.kill();
+    await this.start(doNotWait, new AbortController().signal, wanted);
+    return true;
+  }
+
   isHealthy(): Promise<boolean> {
     return this.#readiness.isHealthy();
   }

@@ -22,6 +22,7 @@ export const purposeWords: Readonly<Record<AddedPurpose, string>> = {
   scene: 'for a message schedule',
   script: 'for the script',
   renewal: 'to restart a node that had met an injected error',
+  'after-crash': 'to restart a node that had crashed',
   'second-start': 'to start again after a crash in the first start',
   'empty-start': 'to start again with empty disks',
   measure: 'for the measurement',

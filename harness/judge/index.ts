@@ -78,7 +78,7 @@ export { judgeHistory, questionAbout } from './judge-history.ts';
 export { type JudgedRun, type Judgement, type JudgingLimits, judgeRun } from './judge-run.ts';
 export { lostState } from './lost-state.ts';
 export { nemesisLines } from './nemesis-lines.ts';
-export { isCrash, restartSentence } from './node-exits.ts';
+export { isCrash, restartSentence, standingExits } from './node-exits.ts';
 export { nodeFailures } from './node-failures.ts';
 export { hasOldData, oldDataNote } from './old-data.ts';
 export { hostLoadUsual, outageFindings } from './outages/judge-outage.ts';

@@ -95,3 +95,15 @@ export function restartSentence({ node, count, status, logTail, isLooping }: Nod
 export function hasStoppedNode({ alarms, unexpectedExits, isExitViolation = false }: RunFacts): boolean {
   return alarms.some(({ isGeneric = false }) => isGeneric || !isExitViolation) || unexpectedExits.length > 0;
 }
+
+/** Whether a node has stopped, and was not started again. That explains any outage after the faults. */
+export function hasNodeDown(facts: RunFacts): boolean {
+  return hasStoppedNode({ ...facts, unexpectedExits: standingExits(facts.unexpectedExits) });
+}
+
+/** The exits after which the run has not started the node again. */
+export function standingExits<Exit extends Pick<UnexpectedExit, 'restartedAtNs'>>(
+  exits: readonly Exit[],
+): readonly Exit[] {
+  return exits.filter(({ restartedAtNs }) => restartedAtNs === undefined);
+}

@@ -1,5 +1,5 @@
 import { crashOf } from './crash.ts';
-import { hasStoppedNode } from './node-exits.ts';
+import { hasNodeDown } from './node-exits.ts';
 import { roleSubject, type Shortfall } from './proofs.ts';
 import type { RoleWork } from './role-facts.ts';
 import type { RunFacts } from './run-facts.ts';
@@ -56,7 +56,7 @@ export function quietRolesIn(facts: RunFacts): readonly string[] {
 
 /** The exit of a node may be the reason why others have nothing to do. */
 function rolesWith(wanted: RoleWork, facts: RunFacts): readonly string[] {
-  return (hasStoppedNode(facts) ? [] : (facts.roles ?? [])).flatMap(({ role, work }) => (work === wanted ? role : []));
+  return (hasNodeDown(facts) ? [] : (facts.roles ?? [])).flatMap(({ role, work }) => (work === wanted ? role : []));
 }
 
 function neverText(role: string): string {

@@ -34,6 +34,8 @@ export class HitNodes {
     // Only a restart that begins after the fault has ended is sure to help.
     if (event.phase === 'heal')
       for (const node of partsOf(event.fault).filter(refusesCalls).flatMap(hitNodes)) this.unwell.add(node);
+    if (event.phase === 'added' && event.purpose === 'after-crash')
+      for (const node of this.#victimsOf(event.fault)) this.unproved.add(node);
     if (event.phase !== 'inject' && event.phase !== 'stage') return;
     if (event.fault.kind === 'quorum' && event.fault.variant === 'old-data') this.excuse ??= 'a node got old data';
     for (const fault of partsOf(event.fault)) {

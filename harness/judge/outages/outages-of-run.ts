@@ -1,7 +1,7 @@
 import type { Outage } from '#interfaces';
 import { timesOf } from '#nemesis';
 import { crashOf } from '../crash.ts';
-import { hasStoppedNode } from '../node-exits.ts';
+import { hasNodeDown, hasStoppedNode } from '../node-exits.ts';
 import type { RunFacts } from '../run-facts.ts';
 import { isTimeout } from './error-meaning.ts';
 
@@ -19,19 +19,25 @@ export function outagesOfRun(facts: RunFacts): readonly Outage[] {
     ...silentNodes.map((silence) => ({ what: 'answers' as const, doubt: null, ...silence })),
     ...unreadyRole(facts),
     ...failingStarts(facts),
-    ...(facts.failedReliances ?? []).filter((one) => !mayBeOfWrongData(one, facts)),
+    ...(facts.failedReliances ?? []).filter((one) => !mayBeOfWrongData(one, facts) && !mayBeOfCrash(one, facts)),
   ];
-  const duringFaults: readonly Outage[] = stop === undefined ? [] : [{ what: 'failover', ...stop }];
+  const duringFaults: readonly Outage[] =
+    stop === undefined || hasStoppedNode(facts) ? [] : [{ what: 'failover', ...stop }];
   const ofLiveNodes = [
     ...afterFaults.map((one) => ({ ...one, time: times?.recovery })),
     ...duringFaults.filter((one) => !mayBeOfWrongData(one, facts)).map((one) => ({ ...one, time: times?.failover })),
   ];
-  return [...unreadState(facts), ...(hasStoppedNode(facts) ? [] : ofLiveNodes), ...endlessMessages(facts)];
+  return [...unreadState(facts), ...(hasNodeDown(facts) ? [] : ofLiveNodes), ...endlessMessages(facts)];
 }
 
 /** Wrong data can be the reason why writes are refused, as in a bank that has lost its money. It is no reason to give no answer. */
 function mayBeOfWrongData({ lastError: error, lastErrorKind: errorKind }: Outage, { verdicts }: RunFacts): boolean {
   return !isTimeout({ error, errorKind }) && verdicts.some(({ verdict }) => verdict.kind === 'invalid');
+}
+
+/** Whether it began before a crashed node was back. */
+function mayBeOfCrash({ sinceMs = 0 }: Outage, { unexpectedExits }: RunFacts): boolean {
+  return unexpectedExits.some(({ restartedAtNs = 0 }) => sinceMs < restartedAtNs / 1e6);
 }
 
 function unreadyRole(facts: RunFacts): readonly Outage[] {

@@ -7,7 +7,7 @@ import type { Violation } from '../failure/violation.ts';
 import { faultWindows, nemesisEvent, partsOfWindow } from '../fault-windows.ts';
 import { finalChecker, noDataText } from '../judge-final-check.ts';
 import type { Judgement } from '../judge-run.ts';
-import { hasStoppedNode } from '../node-exits.ts';
+import { hasNodeDown, hasStoppedNode } from '../node-exits.ts';
 import { checkComplains, faultSubject, isOfLongRuns } from '../proofs.ts';
 import { unusedRolesIn } from '../role-findings.ts';
 import { type RuleId, reasonIdOf, ruleOf } from '../rules.ts';
@@ -42,6 +42,8 @@ type Doubt = Pick<AuditFinding, 'sentence' | 'reasonId' | 'isComplaint' | 'deman
 
 /** Wrong data explains these complaints. It is no reason for a node to be silent or to end. */
 const ofWrongData: readonly RuleId[] = ['digestsDiffer', 'missingFinalReads'];
+/** A crash does not explain these if its node is back. */
+const ofRecovery: readonly RuleId[] = ['maybeOutage', 'stoppedRole'];
 const ofOutage: readonly RuleId[] = ['unpredictedOutage', 'noProgressUnderFault'];
 const ofReach: readonly RuleId[] = ['unreachedRole', 'deniedAnswers'];
 
@@ -161,7 +163,8 @@ function unexplained(
   const hasCrashed = families.includes('report') && hasStoppedNode(facts);
   return unknown.filter((one) => {
     const { id } = ruleOf(one);
-    return hasCrashed ? id === 'undecidedChecker' : !ofWrongData.some((rule) => rule === id);
+    if (!hasCrashed) return !ofWrongData.some((rule) => rule === id);
+    return id === 'undecidedChecker' || (!hasNodeDown(facts) && ofRecovery.some((rule) => rule === id));
   });
 }
 

@@ -1,5 +1,5 @@
 import type { OperationKinds } from '#harness/judge';
-import { isJudged, writesEach } from '#harness/judge';
+import { isJudged, standingExits, writesEach } from '#harness/judge';
 import type { Generator } from '#interfaces';
 import { clientNodes } from '#nemesis';
 import { keysWritten, stagger, until, type Workload } from '#workloads';
@@ -52,7 +52,9 @@ export async function tryFinalWrites(
     open = stillOpen.filter(({ name }) => !settled.has(name));
     const isWaiting = open.some(({ hasFailed }) => hasFailed || clock.nowNs() - startNs < undrawnMs * 1e6);
     const isSettled = (hasWritten && !isWaiting) || isStuck;
-    return (isSettled && !(hasWrites && outages.hasDoubtfulNode)) || cluster.unexpectedExits().length > 0;
+    return (
+      (isSettled && !(hasWrites && outages.hasDoubtfulNode)) || standingExits(cluster.unexpectedExits()).length > 0
+    );
   };
   const hasBareNode = (part: Workload): boolean => {
     const own = processes.filter((process) => workload.partOf(process) === part);

@@ -1,6 +1,6 @@
 import type { Op } from '#checker';
 import { errorMessage, OperatingError } from '#foundation';
-import { isJudged, nemesisEvent } from '#harness/judge';
+import { isJudged, nemesisEvent, standingExits } from '#harness/judge';
 import type { Fault, PromisedTimes, SystemProfile } from '#interfaces';
 import {
   type Absence,
@@ -120,7 +120,7 @@ export class Reliance {
     const mayBeStarting = !isFinal && !asksReady;
     const recoveryMs = Math.max(catchUpMs(this.#times, { mayBeStarting }), this.#hit.hasMoved ? movedMs : 0);
     for (let tries = 1, restedMs = 0; ; tries += 1) {
-      if (cluster.unexpectedExits().length > 0) return 'a node has ended by itself';
+      if (standingExits(cluster.unexpectedExits()).length > 0) return 'a node has ended by itself';
       const reported = await findLeader(cluster, 0, trial.signal);
       const leader = reported ?? this.#writes.written.node;
       const unwell = [...this.#hit.unwell];

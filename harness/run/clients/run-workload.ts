@@ -1,6 +1,6 @@
 import { SystemClock, together } from '#foundation';
 import { traitsOf } from '#harness/plan';
-import type { Generator, Interferences, PromisedTimes, Recorder } from '#interfaces';
+import type { Generator, Interferences, NotedFault, PromisedTimes, Recorder } from '#interfaces';
 import { clientNodes, givesOldData, measuresChange, performFaults } from '#nemesis';
 import {
   BackToBack,
@@ -35,6 +35,7 @@ type WorkloadOptions = Readonly<{
   /** When it aborts, the faults are healed, and only the time for recovery follows. */
   ended: AbortSignal | undefined;
   onLostWrite?: () => void;
+  restartCrashed: (noted: NotedFault) => Promise<void>;
   /** Compares the replicas at the end of a quiet spell that asks for it. */
   compareIdle: (signal: AbortSignal) => Promise<void>;
   /** Null: the faults go on if a node does not come back. */

@@ -1,4 +1,4 @@
-import { mayStillLoop, roleFacts, roleReach, runCourse } from '#harness/judge';
+import { mayStillLoop, roleFacts, roleReach, runCourse, standingExits } from '#harness/judge';
 import { traitsOf } from '#harness/plan';
 import type { RunObservations } from '#harness/stored';
 import type { SeenActivity } from '#interfaces';
@@ -27,7 +27,7 @@ export async function examineRoles(live: LiveRun, work: Work, recovery: Recovery
   const finalCheck =
     system.finalCheck &&
     (await runFinalCheck(system.finalCheck, { ...checked, workload, ops, first: work.firstCheck, isReady }));
-  const hasExit = cluster.unexpectedExits().some((exit) => exit.isStuck !== true);
+  const hasExit = standingExits(cluster.unexpectedExits()).some((exit) => exit.isStuck !== true);
   if (!hasExit && (!isReady || outages?.hasAny === true)) onStuck?.();
   const activity = namedRoles(plan).length === 0 ? null : await watchRoles(live, work, recovery);
   return { ...(finalCheck && { finalCheck }), ...(activity && { activity }), ...(reach && { reach }) };
@@ -61,7 +61,8 @@ async function watchRoles(live: LiveRun, work: Work, { isReady, readiness }: Rec
     const mayLoop = seen.nodes.some((one) => watched.includes(one.node) && mayStillLoop(one, course, seen.atMs));
     const endMs = mayLoop || mayComeBack ? Math.max(usualEndMs, loopEndMs) : usualEndMs;
     if ((isSettled && !mayLoop) || seen.atMs >= endMs) return seen;
-    if (!mayWait || signal.aborted || cluster.unexpectedExits().length > 0) return { ...seen, isWhole: false };
+    if (!mayWait || signal.aborted || standingExits(cluster.unexpectedExits()).length > 0)
+      return { ...seen, isWhole: false };
     await clock.sleep(everyMs, signal).catch(() => undefined);
   }
 }

@@ -1,3 +1,4 @@
+import { standingExits } from '#harness/judge';
 import type { RunObservations } from '#harness/stored';
 import { endName, timesOf } from '#nemesis';
 import { readAllKeys } from '../clients/final-reads.ts';
@@ -21,7 +22,7 @@ export async function readFinalState(live: LiveRun, work: Work, recovery: Recove
   const { isReady, isStuck, processes, limits } = recovery;
   const localAnswers = await readReplicas(live, recovery);
   hostLoad.look();
-  const exited = cluster.unexpectedExits().map(({ node }) => node);
+  const exited = standingExits(cluster.unexpectedExits()).map(({ node }) => node);
   const hasDeadNode = work.hasLostNode || !isReady || exited.length > 0 || stage.outages?.hasAny === true;
   // The wait is long if it has to outlast a recovery.
   const isLong = limits.finalReadsMs > timeouts.whole.finalReadsMs;

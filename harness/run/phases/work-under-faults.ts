@@ -6,6 +6,7 @@ import { givesOldData } from '#nemesis';
 import { runWorkload } from '../clients/run-workload.ts';
 import { slowness } from '../clients/slowness.ts';
 import type { LiveRun } from '../live-run.ts';
+import { restartCrashed } from '../restart-crashed.ts';
 import { timeoutsOf } from '../run-execution.ts';
 import { runFirstCheck } from '../run-final-check.ts';
 import { type Watcher, whileWatching } from '../watchers/while-watching.ts';
@@ -44,6 +45,7 @@ export async function workUnderFaults(live: LiveRun): Promise<Work> {
         readyTimeoutMs: timeoutsOf(execution).readyMs,
         times: profile.times,
         isDecided: () => live.isDecided(),
+        restartCrashed: (noted) => restartCrashed(live, noted),
         compareIdle: async (comparing) => {
           const found = (await live.idleReplicas?.compare(comparing)) ?? null;
           if (found !== null) live.reports?.idleComparisons.push(found);
