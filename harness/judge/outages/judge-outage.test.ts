@@ -19,6 +19,29 @@ test('refused writes are no second finding after wrong data or an alarm', () => 
   expect(judged(withoutWrites({}, { alarms: [{ node: 'n1', message: 'broken' }] }))).toEqual([]);
 });
 
+const crash = { node: 'n1', exit: { code: 3 }, status: '', logTail: '' };
+const restarted = { ...crash, restartedAtNs: 8e9 };
+
+test.each<[string, RunFacts['unexpectedExits'], number]>([
+  ['stays down', [crash], 0],
+  ['was started again', [restarted], 1],
+  ['was started again, and has crashed once more', [restarted, crash], 0],
+])('an outage after the crash of a node that %s', (_name, unexpectedExits, count) => {
+  expect(outageFindings(withoutWrites({}, { unexpectedExits }), 'invalid')).toHaveLength(count);
+});
+
+test('a crash explains an outage from the time before the node was back', () => {
+  const outage = { forMs: 20_000, attempts: 90, nodes: ['n1'], lastError: '', doubt: null };
+  const since = (sinceMs: number) =>
+    judged(
+      factsOfAGoodRun({
+        failedReliances: [{ ...outage, what: 'writes', sinceMs }],
+        unexpectedExits: [restarted],
+      }),
+    );
+  expect([since(7000).length, since(9000).length]).toEqual([0, 1]);
+});
+
 test.each<[string, Partial<Failures>, number | undefined, string, string]>([
   ['a missed time that was stated', { forMs: 6000, hasEnded: true }, 5, 'invalid', '(recoverySeconds is 5)'],
   ['a slow recovery', { forMs: 45_000, hasEnded: true }, undefined, 'unknown', 'It then recovered'],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseFaultSpecs, partsOf } from '#nemesis';
 import { violationOfKind } from '../failure/testing/violation-of-kind.ts';
-import { rowOf } from '../rules.ts';
+import { outageRow, rowOf } from '../rules.ts';
 import { goodWindow } from '../testing/facts-of-a-good-run.ts';
 import { hinderedIn, noEvidence, together } from './evidence.ts';
 import { evidenceOfRun } from './evidence-of-run.ts';
@@ -50,6 +50,11 @@ test.each<[string, MadeRun]>([
 
 const lost = violationOfKind('lost');
 const crashed = { violations: [alarm], facts: { unexpectedExits: [{ node: 'db', status: '', logTail: '' }] } };
+const restarted = {
+  violations: [alarm],
+  facts: { unexpectedExits: [{ node: 'db', status: '', logTail: '', restartedAtNs: 1 }] },
+};
+const outage = { ...stuck, row: outageRow('writes', 'unknown') ?? '' };
 const ofCheck = { ...stuck, row: rowOf('undecidedChecker') };
 
 test.each<[string, boolean, MadeRun]>([
@@ -63,6 +68,9 @@ test.each<[string, boolean, MadeRun]>([
     { violations: [lost], findings: [{ ...stuck, row: rowOf('digestsDiffer') }] },
   ],
   ['wrong data beside a busy machine', false, { violations: [lost], findings: [{ ...stuck, isComplaint: false }] }],
+  ['a crash, and an outage while its node is down', false, { ...crashed, findings: [outage] }],
+  ['a crash, and an outage after its node was started again', true, { ...restarted, findings: [outage] }],
+  ['a crash that has spoiled a heal', false, { ...restarted, findings: [{ ...stuck, row: rowOf('notHealed') }] }],
   ['a crash beside a silent node', false, { ...crashed, findings: [stuck] }],
   ['a stuck cluster', false, { violations: [violationOfKind('stuck', 'stuck')], findings: [stuck, ofCheck] }],
   ['an early end', false, { violations: [lost], facts: { endedEarlyMs: 10 }, findings: [stuck, ofCheck] }],

@@ -148,9 +148,9 @@ async function triedDraft(
   const [kind = ''] = found.failure ?? [];
   const recorded = { kind, check: '', place: kind };
   // The finding is known already, so a run that cannot be made counts as an interrupted one.
-  const trialRun = async (draft: Draft, seed: number): Promise<FileRun | null> => {
+  const trialRun = async (draft: Draft, seed: number, endsEarly: boolean): Promise<FileRun | null> => {
     try {
-      return await fileRun(await open(draft), lab, { seed, endsEarly: true, recordsReach: true });
+      return await fileRun(await open(draft), lab, { seed, endsEarly, recordsReach: true });
     } catch (error) {
       if (!(error instanceof OperatingError)) throw error;
       runner.say(`the regression test could not be tried, so its rate is not known yet: ${errorLine(error)}`);
@@ -162,13 +162,15 @@ async function triedDraft(
     const reached = recordedReach(failing.get(draft) ?? []);
     return reached === null ? untried(draft) : { ...draft, failed, reached };
   };
-  const fails = async (draft: Draft, seed: number): Promise<boolean | null> => {
-    const run = await trialRun(draft, seed);
+  const fails = async (draft: Draft, seed: number, endsEarly = true): Promise<boolean | null> => {
+    const run = await trialRun(draft, seed, endsEarly);
     if (run === null) return null;
     const { attempt } = run;
     lab.settle(attempt.directory, others.addOthers(attempt, [recorded], whyAside));
     const violation = attempt.violations?.find((one) => isSameViolation(recorded, one));
     const hasFailed = violation !== undefined;
+    // Another violation may have ended it before the wanted one could come, as a crash does before a hang.
+    if (!hasFailed && endsEarly && (attempt.violations ?? []).length > 0) return fails(draft, seed, false);
     if (hasFailed && run.failing !== null) failing.set(draft, [...(failing.get(draft) ?? []), run.failing(violation)]);
     (runner.log ?? runner.say)(
       `the regression test${draft === round ? ' with round numbers' : ''}, run ${seed}: it ${hasFailed ? 'fails' : 'does not fail'}`,
