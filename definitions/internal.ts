@@ -11,6 +11,7 @@ export { type ContestedPicks, contestedText, noContestedPicks, pickKinds } from 
 export { firstViolation, instanceAtFault, instanceVotes } from './claims/instance-votes.ts';
 export { tightEvidence } from './claims/tight-evidence.ts';
 export { loadDriver } from './clients/driver.ts';
+export { clientOfRequest, requestIdOf } from './clients/request-id.ts';
 export { within } from './clients/session-endpoint.ts';
 export { elementsIn, type Micro, sqlTransactions } from './clients/sql-transactions.ts';
 export { type Answer, TcpConnection } from './clients/tcp-connection.ts';

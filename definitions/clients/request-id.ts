@@ -14,6 +14,11 @@ export function requestIdOf({ client, sequence }: Pick<Attempt, 'client' | 'sequ
   return number * operationsPerClient + sequence;
 }
 
+/** The same number for all operations of one client, whichever session performs them. */
+export function clientOfRequest(id: number): number {
+  return Math.floor(id / operationsPerClient);
+}
+
 /** The id of a request that is sent once and is no operation of a workload. */
 export function newRequestId(): number {
   singleRequests += 1;

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { HttpConnection } from '#definitions';
+import { HttpConnection, requestIdOf } from '#definitions';
 import { waitUntil } from '#foundation';
 import type { ClusterNode } from '#interfaces';
 import { lockSession } from './lock-session.ts';
@@ -48,4 +48,14 @@ test('a session that was closed while it waited for the lock does not renew its 
   await acquired;
   await sleep(100);
   expect(renewals(paths)).toBe(0);
+});
+
+test('a client that has moved to another node sends its release there, and no other client does', async () => {
+  const { at, paths } = await answerAsEtcd(0);
+  const [first, second] = [lockSession(at, settings), lockSession(at, settings)];
+  const request = (client: string, sequence: number) => ({ id: requestIdOf({ client, sequence }) });
+  await first.perform('acquire', null, undefined, request('holder', 1));
+  await expect(second.perform('release', null, undefined, request('other', 1))).rejects.toThrow('holds no lock');
+  await second.perform('release', null, undefined, request('holder', 2));
+  expect(paths().filter((path) => path.startsWith('lock/'))).toEqual(['lock/lock', 'lock/unlock']);
 });
