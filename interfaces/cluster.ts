@@ -143,6 +143,8 @@ export type CollectedNode = Readonly<{
   claims?: string | null;
   /** Names the version in the node's image, such as `etcd 3.4.16 from conda-forge`; absent: it is not known. */
   version?: string | null;
+  /** Whether it is a service of a Compose file that is no node (default: false). */
+  isSideService?: boolean;
 }>;
 
 /**

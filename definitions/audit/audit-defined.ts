@@ -68,7 +68,7 @@ export async function auditDefined(
 /** Checks the claims of the nodes, if they report any. `asked` replaces the quorums of the plan. */
 export async function auditDefinedClaims(
   plan: AuditedPlan,
-  files: readonly CollectedNode[],
+  collected: readonly CollectedNode[],
   asked: QuorumSystem | null,
   use: ClientUse | null = null,
 ): Promise<ClaimsAudit> {
@@ -83,6 +83,7 @@ export async function auditDefinedClaims(
     );
   }
   const { file } = system.claims;
+  const files = collected.filter(({ isSideService }) => isSideService !== true);
   const faults = schedule.steps.flatMap((step) => plannedWords(step.plan));
   if (file !== null && faults.some((word) => /^(?:disk|error)/.test(word))) {
     return unchecked([

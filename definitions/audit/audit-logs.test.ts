@@ -8,12 +8,16 @@ import { equalNodes } from '#nemesis';
 import { auditLogs, type LoggedRun } from './audit-logs.ts';
 
 /** The alarms and findings of one log. */
-async function audited(text: string, run: Partial<LoggedRun>, limitBytes?: number): Promise<readonly string[]> {
+async function audited(
+  text: string,
+  { isSideService = false, ...run }: Partial<LoggedRun & { isSideService: boolean }>,
+  limitBytes?: number,
+): Promise<readonly string[]> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'logs-'));
   const log = join(folder.path, 'node.log');
   writeFileSync(log, text);
   if (limitBytes !== undefined) cutLog(log, limitBytes);
-  const files = [{ node: 'n1', log, journal: null, trace: null }];
+  const files = [{ node: 'n1', log, journal: null, trace: null, isSideService }];
   const { alarms, findings } = await auditLogs(files, {
     ...equalNodes(['n1', 'n2']),
     alarms: [],
@@ -30,6 +34,11 @@ async function audited(text: string, run: Partial<LoggedRun>, limitBytes?: numbe
 
 const log = 'started\nWARNING: DATA RACE\n2 lost pages\nWARNING: DATA RACE\n';
 const alarms = ['/[1-9] lost/'];
+
+test('of a side service, only the alarms of the definition count', async () => {
+  expect(await audited(log, { alarms, isSideService: true })).toEqual(['2 lost pages']);
+  expect(await audited(log, { isSideService: true }, 10)).toEqual([]);
+});
 
 test('the first report of a kind is quoted', async () => {
   expect(await audited(log, { alarms, allowedAlarms: [] })).toEqual([

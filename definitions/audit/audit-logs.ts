@@ -20,7 +20,10 @@ type LogAudit = Required<Pick<SystemAudit, 'alarms' | 'findings' | 'leaders'>>;
 const quotedLengthMax = 300;
 const alarmLengthMax = 10_000;
 
-/** Searches the logs for the alarms of the definition, for elections, and for the reports of crashes. */
+/**
+ * Searches the logs for the alarms of the definition, for elections, and for the reports of crashes. Of a side service only the alarms count:
+ * it may be anybody's program, and may log the crash of a client or a child as routine.
+ */
 export async function auditLogs(files: readonly CollectedNode[], run: LoggedRun): Promise<LogAudit> {
   const audits = await Promise.all(files.map((file) => auditLog(file, run)));
   return {
@@ -30,10 +33,10 @@ export async function auditLogs(files: readonly CollectedNode[], run: LoggedRun)
   };
 }
 
-async function auditLog({ node, log }: CollectedNode, run: LoggedRun): Promise<LogAudit> {
-  if (log === null) return { alarms: [], findings: [], leaders: [] };
+async function auditLog({ node, log, isSideService = false }: CollectedNode, run: LoggedRun): Promise<LogAudit> {
+  if (log === null || (isSideService && run.alarms.length === 0)) return { alarms: [], findings: [], leaders: [] };
   const { secrets, timeoutMs = 30_000 } = run;
-  const readings = new TrueReadings(log, secrets, () => lineReader(run, node));
+  const readings = new TrueReadings(log, secrets, () => lineReader(run, node, isSideService));
   const messages = new Set<string>();
   const crashes = new Map<string, Readonly<{ quoted: string; lines: ReportLines }>>();
   const allowedLines = [] as string[];
@@ -111,11 +114,12 @@ type Sign = 'alarm' | 'allowed' | Readonly<{ what: string }>;
 function lineReader(
   run: LoggedRun,
   node: string,
+  isSideService: boolean,
 ): LineReader<Readonly<{ sign: Sign | null; term: ReturnType<typeof termAfter> }>> {
-  const { leaderLog } = run;
+  const leaderLog = isSideService ? undefined : run.leaderLog;
   const signIn = signReader(run, node);
   return (texts, { isStart }) => {
-    const signs = texts.flatMap((text) => signIn(text, isStart) ?? []);
+    const signs = texts.flatMap((text) => signIn(text, isStart && !isSideService) ?? []);
     return {
       sign: signs.find((sign) => sign !== 'allowed') ?? signs[0] ?? null,
       term: leaderLog === undefined || texts[0] === undefined ? null : termAfter(leaderLog, texts[0]),
@@ -123,8 +127,8 @@ function lineReader(
   };
 }
 
-/** Reads the lines of one log in their order. `isStart`: the text is no later part of a long line. */
-function signReader(run: LoggedRun, node: string): (line: string, isStart: boolean) => Sign | null {
+/** Reads the lines of one log in their order. `mayReport`: the text may report a crash, which no later part of a long line does. */
+function signReader(run: LoggedRun, node: string): (line: string, mayReport: boolean) => Sign | null {
   const { allowedAlarms, faults, ops } = run;
   const alarms = [...run.alarms, processEndAlarm].map(logPattern);
   const allowed = allowedAlarms.map(logPattern);
@@ -135,8 +139,8 @@ function signReader(run: LoggedRun, node: string): (line: string, isStart: boole
   ];
   const reportIn = crashReader();
   const isEcho = echoTest(ops);
-  return (line, isStart) => {
-    const report = isStart ? reportIn(line) : null;
+  return (line, mayReport) => {
+    const report = mayReport ? reportIn(line) : null;
     const isAlarm = alarms.some((matches) => matches(line));
     if (!isAlarm && (report === null || excused.includes(report.what) || isEcho(report.text))) return null;
     if (allowed.some((matches) => matches(line))) return 'allowed';

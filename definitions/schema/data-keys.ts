@@ -302,7 +302,7 @@ export const dataKeys: is.Shape = {
   ),
   alarms: optional(
     logPatterns,
-    'Log texts or `/patterns/` which show that a node has detected damage.',
+    'Log texts or `/patterns/` which show that a node, or any other service of a Compose file, has detected damage.',
     'A text between slashes is a regular expression, unless it is a path such as `/var/lib/db/`. `/.../i` ignores case. A module may also give a `RegExp`.',
   ),
   allowedAlarms: optional(

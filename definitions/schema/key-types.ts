@@ -258,8 +258,9 @@ export type DefinitionData = Readonly<{
    */
   deduplicates?: boolean;
   /**
-   * Log texts or `/patterns/` which show that a node has detected damage. A text between slashes is a regular expression, unless it is
-   * a path such as `/var/lib/db/`. `/.../i` ignores case. A module may also give a `RegExp`.
+   * Log texts or `/patterns/` which show that a node, or any other service of a Compose file, has detected damage. A text between
+   * slashes is a regular expression, unless it is a path such as `/var/lib/db/`. `/.../i` ignores case. A module may also give a
+   * `RegExp`.
    */
   alarms?: readonly (string | RegExp)[];
   /** Log lines that are no violation, although they match `alarms` or look like a crash. They never allow the exit of a node. */

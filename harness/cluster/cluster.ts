@@ -189,7 +189,7 @@ class NodeCluster implements Cluster {
     });
     const adminPort = (node: string): number | null => this.#named(node).driver.address.adminPort;
     this.steering = steering?.support.steer(this.nodes, steering.gate, adminPort) ?? null;
-    this.#logTimers = drivers.map((driver) => new LogTimer(driver, this.clock));
+    this.#logTimers = [...drivers, ...(resources.sideServices ?? [])].map((one) => new LogTimer(one, this.clock));
     this.#costs = parts.isSimulated === true ? null : new CostSampler(resources, this.clock);
   }
 
@@ -346,7 +346,9 @@ class NodeCluster implements Cluster {
     this.#costs?.save(runFiles(this.#parts.runDirectory).costs);
     const restarting = this.#members.filter(({ comesBack }) => comesBack);
     if (restarting.length > 0) await Promise.all(restarting.map(({ lives }) => lives.staysUp(signal)));
-    if (this.#resources.sideServices !== undefined) await this.#sideCrashes.end();
+    const { sideServices = [] } = this.#resources;
+    if (sideServices.length > 0) await this.#sideCrashes.end();
+    for (const service of sideServices) await service.saveLog();
     this.#blocked = await this.blockedAttempts();
     this.#resources.router?.end();
     for (const { driver, offDisk } of this.#members.filter(({ driver }) => driver.processes !== undefined)) {
@@ -361,10 +363,19 @@ class NodeCluster implements Cluster {
       await Promise.all(this.#members.map((node) => node.output())),
       runDirectory,
     );
-    return this.#members.map(({ node, driver }) => ({
-      ...driver.files.collected(node, system.records),
-      ...(claims !== undefined && { claims: claims.get(node) ?? null }),
-    }));
+    return [
+      ...this.#members.map(({ node, driver }) => ({
+        ...driver.files.collected(node, system.records),
+        ...(claims !== undefined && { claims: claims.get(node) ?? null }),
+      })),
+      ...sideServices.map(({ name: node, files: { log } }) => ({
+        node,
+        journal: null,
+        trace: null,
+        log,
+        isSideService: true,
+      })),
+    ];
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -1,5 +1,6 @@
 import { exitText } from '#harness/stored';
 import type { Clock, Exit, UnexpectedExit } from '#interfaces';
+import type { NodeDriver } from './drivers.ts';
 import { isOwnStatus } from './exit.ts';
 
 /** A service of a Compose file that is no node. */
@@ -8,7 +9,13 @@ export type SideService = Readonly<{
   /** Tells of each exit from now on, until `signal` aborts. `isRestarted`: its `restart` policy starts it again. */
   watchExits(onExit: (exit: Exit, isRestarted: boolean) => void, signal: AbortSignal): void;
   logTail(): Promise<string>;
+  /** As in `NodeDriver`. */
+  files: Pick<NodeDriver['files'], 'log'>;
+  logStamps: NodeDriver['logStamps'];
+  saveLog(): Promise<void>;
 }>;
+
+type WatchedExits = Pick<SideService, 'name' | 'watchExits' | 'logTail'>;
 
 type SideCrashesParts = Readonly<{
   clock: Pick<Clock, 'nowNs'>;
@@ -27,7 +34,7 @@ export class SideCrashes {
   }
 
   /** Call it when the nodes are ready. Until then, a service may exit because it misses one of them. */
-  watch(services: readonly SideService[]): void {
+  watch(services: readonly WatchedExits[]): void {
     const { signal } = this.#over;
     for (const service of services)
       service.watchExits((exit, isRestarted) => {
@@ -48,7 +55,7 @@ export class SideCrashes {
     return exit.code === 0 || this.#parts.allowedExits.includes(exit.code) || (isRestarted && isOwnStatus(exit.code));
   }
 
-  async #report(service: SideService, exit: Exit): Promise<void> {
+  async #report(service: WatchedExits, exit: Exit): Promise<void> {
     const atNs = this.#parts.clock.nowNs();
     const logTail = await service.logTail().catch(() => '');
     this.#parts.onCrash({ node: service.name, atNs, exit, status: exitText(exit), logTail });

@@ -132,8 +132,9 @@ export function nodeFiles(
 
 function mapPaths(nodes: readonly CollectedNode[], change: (path: string) => string | null): readonly CollectedNode[] {
   const changed = (path: string | null): string | null => (path === null ? null : change(path));
-  return nodes.map(({ node, journal, trace, log, claims, version }) => ({
+  return nodes.map(({ node, journal, trace, log, claims, version, ...others }) => ({
     node,
+    ...others,
     journal: changed(journal),
     trace: changed(trace),
     log: changed(log),

@@ -1,4 +1,4 @@
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { invariant, UsageError } from '#foundation';
 import type { CutLink, ExternalNodes, LinkObservation } from '#interfaces';
 import { clientsSender } from '#nemesis';
@@ -11,6 +11,7 @@ import { containerOutput } from '../docker/container-output.ts';
 import { joinNetwork, type Membership } from '../docker/controller/own-container.ts';
 import type { EngineClusterParts } from '../docker/docker-cluster.ts';
 import { filteredSilence } from '../docker/filtered-silence.ts';
+import { FollowedOutput } from '../docker/followed-output.ts';
 import { clusterLabel } from '../docker/labels.ts';
 import { LinkFilter } from '../docker/link-filter.ts';
 import { reachLabelled } from '../docker/reach-containers.ts';
@@ -40,6 +41,7 @@ export type ExternalClusterParts = EngineClusterParts &
 export class ExternalCluster implements ClusterDriver {
   readonly #parts: ExternalClusterParts;
   readonly #joined: Readonly<{ network: string; joined: Membership }>[] = [];
+  readonly #removed = new AbortController();
   #relayed: RelayedLinks | null = null;
   #composed: ReadonlyMap<string, ComposedNode> = new Map();
   #networks: readonly NodeNetwork[] = [];
@@ -85,6 +87,12 @@ export class ExternalCluster implements ClusterDriver {
     const keyPrefix = isAttached ? `${name.slice(-6)}-` : '';
     const clockAgent = await startClockContainer(this.#parts); // it is removed with the other containers
     const shared = { clockAgent, system, isAttached, keyPrefix, runBeganAtSeconds, renewRules: () => links.open() };
+    const follow = ({ node, container }: NodeNetwork): FollowedOutput =>
+      new FollowedOutput(container, {
+        path: join(folders.temporary, 'output', node),
+        since: runBeganAtSeconds,
+        signal: this.#removed.signal,
+      });
     const drivers = networks.map(
       (network) =>
         new ExternalNode({
@@ -93,6 +101,7 @@ export class ExternalCluster implements ClusterDriver {
           composed: this.#composed.get(network.node) ?? null,
           tunnel: tunnelOf(network),
           network,
+          followed: isAttached ? follow(network) : undefined,
           files: folders.filesOf(network.node),
         }),
     );
@@ -128,7 +137,9 @@ export class ExternalCluster implements ClusterDriver {
     const packets = this.#relayed;
     const relayed = { packets, badLinks: packets?.badLinks ?? null, gate: packets?.gate };
     const sideServices = [...containers].flatMap(([service, id]) =>
-      system.nodes.includes(service) ? [] : sideContainer(service, docker.getContainer(id), secrets),
+      system.nodes.includes(service)
+        ? []
+        : sideContainer(service, docker.getContainer(id), { files: folders.filesOf(service), secrets }),
     );
     return { drivers, sideServices, links, networks: { silence, ...(!isAttached && { move }) }, ...relayed };
   }
@@ -149,6 +160,7 @@ export class ExternalCluster implements ClusterDriver {
 
   remove(): Promise<void> {
     const { engine, name, place, releaseImages } = this.#parts;
+    this.#removed.abort();
     this.#relayed?.[Symbol.dispose]();
     return removeCluster(engine.docker, name, async () => {
       for (const { joined } of this.#joined.splice(0)) await joined[Symbol.asyncDispose]();

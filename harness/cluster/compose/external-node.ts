@@ -9,6 +9,7 @@ import { changedPaths, containerFile } from '../docker/container-file.ts';
 import { containerExit, containerLife, containerStopRule, exitOf, signalContainer } from '../docker/container-life.ts';
 import { containerProcess, dropsSignal } from '../docker/container-process.ts';
 import { unlessRefused } from '../docker/engine.ts';
+import type { FollowedOutput } from '../docker/followed-output.ts';
 import { ownRequests, requestOwn } from '../docker/own-requests.ts';
 import { runInContainer } from '../docker/run-in-container.ts';
 import { SavedOutput } from '../docker/saved-output.ts';
@@ -54,6 +55,8 @@ export type ExternalNodeParts = Readonly<{
   keyPrefix: string;
   /** Unix time. Earlier output of the container is left out of its log. */
   runBeganAtSeconds: number;
+  /** Absent: the engine keeps the whole log. */
+  followed?: FollowedOutput | undefined;
   /** Reapplies the rules of all nodes, because this node's address may have changed. */
   renewRules(): Promise<void>;
 }>;
@@ -268,7 +271,8 @@ export class ExternalNode implements NodeDriver {
   async saveLog(): Promise<void> {
     const { container } = this.#network;
     this.#hasTerminal ??= (await container.inspect()).Config.Tty;
-    await this.#output.save(container, { since: this.#parts.runBeganAtSeconds, hasTerminal: this.#hasTerminal });
+    const { runBeganAtSeconds: since, followed } = this.#parts;
+    await this.#output.save(container, { since, hasTerminal: this.#hasTerminal, followed });
   }
 
   get logStamps(): readonly LogMark[] {

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { definedSystem } from '#definitions';
 import { testFolder } from '#foundation/testing';
 import type { Cluster } from '#interfaces';
@@ -9,7 +9,9 @@ import { loadDefinition } from '#systems';
 import { containerOutput } from '../docker/container-output.ts';
 import { DockerEnvironment } from '../docker/docker-environment.ts';
 import { engineOrThrow } from '../docker/engine.ts';
+import { FollowedOutput } from '../docker/followed-output.ts';
 import { runInContainer } from '../docker/run-in-container.ts';
+import { SavedOutput } from '../docker/saved-output.ts';
 import { baseImage } from '../docker/system-image.ts';
 
 const never = new AbortController().signal;
@@ -45,6 +47,7 @@ describe('a Compose service', { tags: ['docker', 'compose'] }, () => {
     await using cluster = await start(['a', 'b'], {
       a: { command: printing(200_001) },
       b: { command: printing(3), tty: true },
+      side: { command: printing(1) },
     });
     for (const node of cluster.nodes) await expect.poll(() => cluster.logTail?.(node)).toContain('last');
     const logs = (await cluster.collect(never)).map(({ log }) =>
@@ -55,6 +58,7 @@ describe('a Compose service', { tags: ['docker', 'compose'] }, () => {
     expect(logs.map((lines) => [lines[0], lines.length])).toEqual([
       ['first', 200_003],
       ['first', 5],
+      ['first', 3],
     ]);
   });
 
@@ -76,3 +80,43 @@ describe('a Compose service', { tags: ['docker', 'compose'] }, () => {
       .toMatchObject([{ node: 'worker', exit: { code: 134 }, logTail: expect.stringContaining('last words') }]);
   });
 });
+
+test.each([false, true])(
+  'a followed log keeps the lines that the engine rotates away, also after a restart; terminal: %s',
+  { tags: ['docker'] },
+  async (hasTerminal) => {
+    const engine = await engineOrThrow();
+    const container = await engine.docker.createContainer({
+      Image: await baseImage(engine),
+      Entrypoint: ['sh', '-c', 'trap "echo; exit" TERM; while sleep 0.05; do :; done'],
+      Tty: hasTerminal,
+      HostConfig: {
+        NetworkMode: 'none',
+        LogConfig: { Type: 'json-file', Config: { 'max-size': '1k', 'max-file': '2' } },
+      },
+    });
+    const over = new AbortController();
+    onTestFinished(async () => {
+      over.abort();
+      await container.remove({ force: true });
+    });
+    const directory = testFolder('followed-output-');
+    const log = join(directory, 'node.log');
+    const followed = new FollowedOutput(container, { path: join(directory, 'stream'), since: 0, signal: over.signal });
+    const output = new SavedOutput(log, {});
+    const printed: string[] = [];
+    for (const life of ['a', 'b']) {
+      await container.start();
+      for (let round = 0; round < 3; round += 1) {
+        const lines = Array.from({ length: 8 }, (_, place) => `${life}${round}${place}`);
+        printed.push(...lines);
+        await runInContainer(container, `printf '%s\\n' ${lines.join(' ')} > /proc/1/fd/1`, {});
+        const saved = async (): Promise<readonly string[]> =>
+          output.save(container, { hasTerminal, followed }).then(() => readFileSync(log, 'utf8').trim().split(/\s+/));
+        await expect.poll(saved).toEqual(printed);
+      }
+      await container.stop();
+    }
+    expect(await containerOutput(container, {})).not.toContain('a00');
+  },
+);

@@ -4,6 +4,7 @@ import type { Exit, WatchedService } from '#interfaces';
 import { exitOf } from '../docker/container-life.ts';
 import { containerOutput } from '../docker/container-output.ts';
 import { ruleSet } from '../docker/rule-set.ts';
+import { SavedOutput } from '../docker/saved-output.ts';
 import type { SideService } from '../side-crashes.ts';
 import { awaitJob } from './await-job.ts';
 import type { NodeNetwork } from './node-network.ts';
@@ -60,7 +61,12 @@ export function watchedContainer(network: NodeNetwork, all: readonly NodeNetwork
 }
 
 /** The container of a service that is no node. */
-export function sideContainer(name: string, container: NodeNetwork['container'], secrets: Secrets): SideService {
+export function sideContainer(
+  name: string,
+  container: NodeNetwork['container'],
+  { files, secrets }: Pick<SideService, 'files'> & Readonly<{ secrets: Secrets }>,
+): SideService {
+  const output = new SavedOutput(files.log, secrets);
   const watch = async (...[onExit, abortSignal]: Parameters<SideService['watchExits']>): Promise<void> => {
     for (let isRestarted = true; isRestarted; ) {
       const { StatusCode } = (await container.wait({ condition: 'next-exit', abortSignal })) as { StatusCode: number };
@@ -76,6 +82,11 @@ export function sideContainer(name: string, container: NodeNetwork['container'],
     // The watch of the engine tells of a container that is gone, and of an engine that does not answer.
     watchExits: (onExit, signal) => void watch(onExit, signal).catch(() => undefined),
     logTail: () => containerLogTail(container, secrets),
+    files,
+    get logStamps() {
+      return output.stamps;
+    },
+    saveLog: async () => output.save(container, { hasTerminal: (await container.inspect()).Config.Tty }),
   };
 }
 

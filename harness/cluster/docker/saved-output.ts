@@ -10,8 +10,12 @@ import { logText, type StampedLines, withoutStamp } from './stamped-lines.ts';
 const headerBytes = 8;
 const saveTimeoutMs = 600_000;
 
-/** `since`: the Unix time in seconds before which output is left out (default: 0). `hasTerminal`: as the container was created (default: false). */
-type OutputSource = Readonly<{ since?: number; hasTerminal?: boolean }>;
+/** `since`: as in `OutputRequest` (default: 0). `hasTerminal`: as the container was created (default: false). `followed` stands in for the engine. */
+type OutputSource = Readonly<{
+  since?: number;
+  hasTerminal?: boolean;
+  followed?: Readonly<{ read(): Promise<AsyncIterable<Buffer>> }> | undefined;
+}>;
 
 /** Copies the output that the engine keeps for the containers of a node to the node's log. Secrets are hidden before anything is written. */
 export class SavedOutput {
@@ -43,9 +47,9 @@ export class SavedOutput {
   }
 
   /** Writes over the previous copy instead of emptying the file first, because others may be reading it. */
-  async #write(container: Docker.Container, { since = 0, hasTerminal = false }: OutputSource): Promise<void> {
-    const stream = await outputStream(container, since);
-    const output = hasTerminal ? framedOutput(stream) : stream;
+  async #write(container: Docker.Container, { since = 0, hasTerminal, followed }: OutputSource): Promise<void> {
+    const stream = await (followed?.read() ?? outputStream(container, { since }));
+    const output = hasTerminal === true ? framedOutput(stream) : stream;
     const before = this.#latest.id === container.id ? this.#latest.before : this.#latest.marks;
     const marks = [...before];
     const file = await open(this.#path, constants.O_WRONLY | constants.O_CREAT);
@@ -98,15 +102,30 @@ export async function* wholeLines(
   }
 }
 
+/**
+ * `since`: the Unix time in seconds before which output is left out. `tail`: the number of last lines (default: all). `followsUntil`: the
+ * stream goes on until this aborts, or the container ends.
+ */
+export type OutputRequest = Readonly<{ since: number; tail?: number; followsUntil?: AbortSignal }>;
+
 /** The client library offers a stream only together with following, which does not end while the container runs. */
-function outputStream(container: Docker.Container, since: number): Promise<AsyncIterable<Buffer>> {
+export function outputStream(
+  container: Docker.Container,
+  { followsUntil, ...range }: OutputRequest,
+): Promise<AsyncIterable<Buffer>> {
   const request = {
     path: `/containers/${container.id}/logs?`,
     method: 'GET',
     isStream: true,
-    abortSignal: AbortSignal.timeout(saveTimeoutMs),
+    abortSignal: followsUntil ?? AbortSignal.timeout(saveTimeoutMs),
     statusCodes: { 200: true },
-    options: { stdout: true, stderr: true, timestamps: true, since },
+    options: {
+      stdout: true,
+      stderr: true,
+      timestamps: true,
+      ...range,
+      ...(followsUntil !== undefined && { follow: true }),
+    },
   };
   return new Promise((resolve, reject) => {
     (container.modem as Docker['modem']).dial(request, (error, stream) =>

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { invariant, OperatingError } from '#foundation';
 import { exitText } from '#harness/stored';
-import type { Command, Contacts, Exit, RunningService, ServiceState, WatchedService } from '#interfaces';
+import type { Command, Contacts, Exit, LogMark, RunningService, ServiceState, WatchedService } from '#interfaces';
 import { ask, nodePlaces, type RunAs } from '#simulator';
 import { isWithin } from '../compose/mounts.ts';
 import type { ContainerFiles, Recreation } from '../injectors/faulty-node.ts';
@@ -33,6 +33,8 @@ export class SupervisedContainer implements RunningService, WatchedService, Side
   /** How it has ended for good; null: it runs, will start again, or has never started. */
   end: Exit | null = null;
   readonly exits: Exit[] = [];
+  /** Only a side service has them here. */
+  readonly logStamps: LogMark[] = [];
   restarts = 0;
   /** Told of each start, with its end. */
   onStart: ((exited: Promise<Exit>) => void) | null = null;
@@ -193,9 +195,17 @@ export class SupervisedContainer implements RunningService, WatchedService, Side
     return ask('pathOf', this.name, path);
   }
 
+  get files(): SideService['files'] {
+    return nodePlaces(this.name);
+  }
+
+  async saveLog(): Promise<void> {
+    for (const mark of ask('saveTimedLog', this.name)) this.logStamps.push(mark);
+  }
+
   logTail(): Promise<string> {
     ask('saveLog', this.name);
-    return logTail(nodePlaces(this.name).log, 5).catch(() => '');
+    return logTail(this.files.log, 5).catch(() => '');
   }
 
   #files(lost: readonly string[]): ContainerFiles {

@@ -99,8 +99,8 @@ export function copyRun(
 
 /** The files of the nodes that `check` reads. @throws OperatingError RUN_UNREADABLE */
 function checkedFiles(files: RunFiles, nodes: readonly string[]): readonly string[] {
-  const paths = nodeFiles(files, nodes, readObservations(files)).flatMap(({ node: _node, ...its }) =>
-    Object.values(its).flatMap((path) => path ?? []),
+  const paths = nodeFiles(files, nodes, readObservations(files)).flatMap(
+    ({ node: _node, isSideService: _isSide, ...its }) => Object.values(its).flatMap((path) => path ?? []),
   );
   const outside = paths.find((path) => !isInAny(path, [files.directory]));
   if (outside !== undefined)

@@ -21,7 +21,9 @@ export function reachedSituations(files: RunFiles, ops: readonly Op[], nodes: re
     .filter(({ startNs, endNs, healedNs }) => changesNs.some((atNs) => atNs >= startNs && atNs <= (healedNs ?? endNs)))
     .map(({ text }) => `leader: ${maskedText(text, nodes)}`);
   const errors = new Set(ops.flatMap(({ type, f, error }) => (error === undefined ? [] : `${f} ${type} ${error}`)));
-  const logs = nodeFiles(files, nodes, observations).flatMap(({ log }) => (log === null ? [] : logKinds(log, nodes)));
+  const logs = nodeFiles(files, nodes, observations).flatMap(({ log, isSideService }) =>
+    log === null || isSideService === true ? [] : logKinds(log, nodes),
+  );
   const errorKinds = new Set([...errors].map((error) => `error: ${maskedText(error, nodes)}`));
   const { wanted, met } = assertionGoals(observations?.records?.assertions ?? []);
   const goals = [...wanted.map((message) => `goal: ${message}`), ...met.map((message) => `met: ${message}`)];
