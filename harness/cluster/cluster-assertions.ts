@@ -71,7 +71,7 @@ export class ClusterAssertions implements Disposable {
     const { system, folders, isSimulated = false } = this.#parts;
     for (const [name, files] of this.#files) {
       files[Symbol.dispose]();
-      // Another service has nothing else there.
+      // Another service may have nothing else there.
       if (!isSimulated && !system.nodes.includes(name)) orElse(() => rmdirSync(folders.directoryOf(name)), undefined);
     }
   }

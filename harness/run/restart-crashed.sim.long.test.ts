@@ -50,7 +50,15 @@ test.each<[string, object, readonly string[], boolean]>([
       ...keys,
     };
     writeFileSync(system, JSON.stringify(definition));
-    const options = { environment: 'sim', seed: '1', nemesis: 'pause', timeLimit: '6', rate: '10', testCount: '1' };
+    const options = {
+      environment: 'sim',
+      seed: '1',
+      nemesis: 'pause',
+      nemesisInterval: '2',
+      timeLimit: '6',
+      rate: '10',
+      testCount: '1',
+    };
     const [planned] = await planRuns('register', { ...options, system, store });
     if (planned === undefined) throw new Error('nothing was planned');
     const never = new AbortController().signal;

@@ -89,3 +89,19 @@ test('the fingerprint of a crash on real nodes also names it in the simulator, w
   expect(simulated?.kind).not.toBe(real?.kind);
   expect(simulated?.aliases).toContain(real?.kind);
 });
+
+test.each([
+  ['FATAL no disk', 1],
+  ['FATAL bad record', 2],
+])('a node that the run has started again ends with "%s" in another function', (message, count) => {
+  const endedIn = (name: string, logTail: string) => ({
+    node: 'n1',
+    exit: { code: 1 },
+    status: 'exited with status 1',
+    logTail,
+    crash: { signal: null, message: logTail, frames: [{ name }] },
+  });
+  const exits = [{ ...endedIn('save', 'FATAL no disk'), restartedAtNs: 1 }, endedIn('load', message)];
+  const facts = factsOfAGoodRun({ isExitViolation: true, unexpectedExits: exits });
+  expect(splitJudgement({ verdict: 'invalid', findings: findings(facts), facts, plan: equal })).toHaveLength(count);
+});

@@ -58,9 +58,12 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
   });
   const inRule = (rule: RuleId, own: Partial<typeof facts>): JudgedViolations =>
     only(invalid.some((one) => ruleOf(one).id === rule) ? findingsOfRule(rule, { ...facts, ...own }) : [], own);
-  const exits = facts.unexpectedExits
+  const crashes = facts.unexpectedExits
     .filter((exit) => isCrash(exit, facts))
     .map((exit) => ({ ...exit, crash: exit.crash ?? crashOf(exit) }));
+  const exits = crashes.filter(
+    (exit, place) => !crashes.slice(0, place).some((earlier) => isRepeatedBy(earlier, exit, plan.nodes)),
+  );
   const stuck = invalid.filter((one) => ruleOf(one).family === 'stuck');
   const place = deadlockPlace(facts.threads);
   const others = invalid.filter((one) => !stuck.includes(one) && !ofSingleFacts.some((id) => id === ruleOf(one).id));
@@ -139,7 +142,7 @@ export function splitJudgement(whole: JudgedViolations): readonly JudgementPart[
       if (logged.length === 0)
         return [{ kind: one.row, family: ruleOf(one).family ?? 'report', judgement: only([one]) }];
       return logged
-        .filter((report) => !exits.some((exit) => isReportOf(exit, report)))
+        .filter((report) => !crashes.some((exit) => isReportOf(exit, report)))
         .map((report) => {
           const plain = kindOfMessage(report.message, (message) => {
             const key = crashKey({ ...report, message }, plan.nodes);
@@ -180,6 +183,14 @@ function withRole({ report: source, threads, onRealNodes, earlier = [], ...part 
 }
 
 type CrashedNode = Readonly<{ node: string; atNs?: number; crash: Crash }>;
+
+type CrashedExit = JudgedViolations['facts']['unexpectedExits'][number] & CrashedNode;
+
+/** A node that the run has started again may meet the same error once more, and from another caller. */
+function isRepeatedBy(earlier: CrashedExit, later: CrashedExit, nodes: readonly string[]): boolean {
+  const errorOf = ({ node, status, crash }: CrashedExit): string => [node, status, crashKey(crash, nodes).words].join();
+  return earlier.restartedAtNs !== undefined && errorOf(earlier) === errorOf(later);
+}
 
 /** A node that stops with an alarm shows one violation. */
 function isReasonOf({ node, crash }: CrashedNode, alarm: Readonly<{ node: string; message: string }>): boolean {
