@@ -26,8 +26,8 @@ export type FaultActionsParts = Readonly<{
   calm?: (() => AbortSignal) | undefined;
   /** It aborts when the calm will never end (default: each may end). */
   ended?: AbortSignal | undefined;
-  /** The last step of the final heal (default: crashed nodes stay down). */
-  restartCrashed?: ((noted: NotedFault) => Promise<void>) | undefined;
+  /** A step of the final heal. It returns whether it has started any node (default: crashed nodes stay down). */
+  restartCrashed?: ((noted: NotedFault) => Promise<boolean>) | undefined;
 }>;
 
 const calmEveryMs = 100;
@@ -146,11 +146,15 @@ export class FaultActions {
 
   /** Also runs after an abort. The injector has its own deadlines. `settle` runs before the audit, which reports what it leaves open. */
   async healAndAudit(settle?: () => Promise<void>): Promise<void> {
-    const { restartCrashed } = this.#parts;
+    const restart = async (): Promise<boolean> =>
+      (await this.#parts.restartCrashed?.(this.noted('after-crash'))) === true;
     const unaborted = new AbortController().signal;
     try {
-      await this.undoAll(unaborted);
-      if (restartCrashed !== undefined) await restartCrashed(this.noted('after-crash'));
+      await this.undoAll(unaborted).then(restart, async (error: unknown) => {
+        // The heal may have waited for a node that has crashed.
+        if (error instanceof InvariantViolation || !(await restart())) throw error;
+        await this.undoAll(unaborted);
+      });
       this.record('heal-all', { phase: 'heal-all' });
     } catch (error) {
       this.record('heal-all', { phase: 'heal-all', ...failureOf(error) });

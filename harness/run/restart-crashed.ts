@@ -10,15 +10,17 @@ import type { LiveRun } from './live-run.ts';
 export async function restartCrashed(
   { cluster, execution: { plan, profile }, checked: { signal } }: LiveRun,
   noted: NotedFault,
-): Promise<void> {
+): Promise<boolean> {
   const exits = standingExits(cluster.unexpectedExits());
   const { offer } = plan;
-  if (exits.length === 0 || plan.endsAtViolation === true || profile.oracles === undefined || signal.aborted) return;
-  if (offer?.can.includes('persistence') !== true || offer.without.includes('kill')) return;
+  if (exits.length === 0 || plan.endsAtViolation === true || profile.oracles === undefined || signal.aborted)
+    return false;
+  if (offer?.can.includes('persistence') !== true || offer.without.includes('kill')) return false;
   const killable = exposedNodes(cluster, { kind: 'kill' });
   const restart = cluster.restartCrashed?.bind(cluster);
   const areCrashes = exits.every((exit) => killable.includes(exit.node) && isCrash(exit, { isExitViolation: true }));
-  if (restart === undefined || !areCrashes || (cluster.deviations?.() ?? []).length > 0) return;
+  if (restart === undefined || !areCrashes || (cluster.deviations?.() ?? []).length > 0) return false;
   const nodes = [...new Set(exits.map(({ node }) => node))];
   await noted({ kind: 'kill', nodes }, () => restart(nodes, signal));
+  return true;
 }

@@ -35,7 +35,7 @@ type WorkloadOptions = Readonly<{
   /** When it aborts, the faults are healed, and only the time for recovery follows. */
   ended: AbortSignal | undefined;
   onLostWrite?: () => void;
-  restartCrashed: (noted: NotedFault) => Promise<void>;
+  restartCrashed: (noted: NotedFault) => Promise<boolean>;
   /** Compares the replicas at the end of a quiet spell that asks for it. */
   compareIdle: (signal: AbortSignal) => Promise<void>;
   /** Null: the faults go on if a node does not come back. */
