@@ -140,6 +140,8 @@ class NodeCluster implements Cluster {
   readonly #deviations = new Set<string>();
   /** Null until `collect`. */
   #blocked: readonly BlockedAttempt[] | null = null;
+  /** From the end of the first start on, because nodes may send their first datagram at any time. */
+  #datagrams: ReturnType<NonNullable<ClusterResources['watchDatagrams']>> | undefined;
   #isRemoved = false;
 
   constructor(parts: StartedParts, resources: ClusterResources, assertions: ClusterAssertions) {
@@ -213,7 +215,7 @@ class NodeCluster implements Cluster {
       if (late !== undefined) await late.refuse(datagramWaitMs);
       throw error;
     }
-    using datagrams = this.#resources.watchDatagrams?.();
+    const datagrams = (this.#datagrams = this.#resources.watchDatagrams?.());
     try {
       await this.#prepare(signal);
     } catch (error) {
@@ -343,6 +345,7 @@ class NodeCluster implements Cluster {
   }
 
   async collect(signal: AbortSignal): Promise<readonly CollectedNode[]> {
+    if (this.#datagrams !== undefined && this.#unexpectedExits.length === 0) await this.#datagrams.refuse(0);
     this.#costs?.save(runFiles(this.#parts.runDirectory).costs);
     const restarting = this.#members.filter(({ comesBack }) => comesBack);
     if (restarting.length > 0) await Promise.all(restarting.map(({ lives }) => lives.staysUp(signal)));
@@ -381,6 +384,7 @@ class NodeCluster implements Cluster {
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#isRemoved) return;
     this.#costs?.[Symbol.dispose]();
+    this.#datagrams?.[Symbol.dispose]();
     void this.#sideCrashes.end();
     if (this.#parts.beforeRemoval !== undefined) await this.#parts.beforeRemoval();
     this.#resources.router?.end();
