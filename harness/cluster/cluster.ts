@@ -142,6 +142,8 @@ class NodeCluster implements Cluster {
   readonly #deviations = new Set<string>();
   /** Null until `collect`. */
   #blocked: readonly BlockedAttempt[] | null = null;
+  /** From the end of the first start on, because nodes may send their first datagram at any time. */
+  #datagrams: ReturnType<NonNullable<ClusterResources['watchDatagrams']>> | undefined;
   #isRemoved = false;
 
   constructor(parts: StartedParts, resources: ClusterResources, assertions: ClusterAssertions) {
@@ -193,7 +195,7 @@ class NodeCluster implements Cluster {
     });
     const adminPort = (node: string): number | null => this.#named(node).driver.address.adminPort;
     this.steering = steering?.support.steer(this.nodes, steering.gate, adminPort) ?? null;
-    this.#logTimers = drivers.map((driver) => new LogTimer(driver, this.clock));
+    this.#logTimers = [...drivers, ...(resources.sideServices ?? [])].map((one) => new LogTimer(one, this.clock));
     this.#costs = parts.isSimulated === true ? null : new CostSampler(resources, this.clock);
   }
 
@@ -226,7 +228,7 @@ class NodeCluster implements Cluster {
       if (late !== undefined) await late.refuse(datagramWaitMs);
       throw error;
     }
-    using datagrams = this.#resources.watchDatagrams?.();
+    const datagrams = (this.#datagrams = this.#resources.watchDatagrams?.());
     try {
       await this.#prepare(signal);
     } catch (error) {
@@ -299,6 +301,19 @@ class NodeCluster implements Cluster {
     return this.#unexpectedExits;
   }
 
+  async restartCrashed(nodes: readonly string[], signal: AbortSignal): Promise<void> {
+    const exits = this.#unexpectedExits;
+    const restart = async (node: Node): Promise<void> => {
+      const [restartedAtNs, count] = [this.clock.nowNs(), exits.length];
+      if (!(await node.startAfterCrash())) return;
+      for (const [place, exit] of exits.slice(0, count).entries())
+        if (exit.node === node.node) exits[place] = { ...exit, restartedAtNs };
+      // The recovery of the run waits for it again, and tells why it is not ready.
+      await node.ready(this.#parts.readyTimeoutMs, signal).catch(() => undefined);
+    };
+    await allOrFirstFailure(nodes.map((node) => restart(this.#named(node))));
+  }
+
   hasExitedForGood(node: string): boolean {
     return this.#named(node).hasExitedForGood;
   }
@@ -344,10 +359,13 @@ class NodeCluster implements Cluster {
   }
 
   async collect(signal: AbortSignal): Promise<readonly CollectedNode[]> {
+    if (this.#datagrams !== undefined && this.#unexpectedExits.length === 0) await this.#datagrams.refuse(0);
     this.#costs?.save(runFiles(this.#parts.runDirectory).costs);
     const restarting = this.#members.filter(({ comesBack }) => comesBack);
     if (restarting.length > 0) await Promise.all(restarting.map(({ lives }) => lives.staysUp(signal)));
-    if (this.#resources.sideServices !== undefined) await this.#sideCrashes.end();
+    const { sideServices = [] } = this.#resources;
+    if (sideServices.length > 0) await this.#sideCrashes.end();
+    for (const service of sideServices) await service.saveLog();
     this.#blocked = await this.blockedAttempts();
     this.#resources.router?.end();
     for (const { driver, offDisk } of this.#members.filter(({ driver }) => driver.processes !== undefined)) {
@@ -362,16 +380,26 @@ class NodeCluster implements Cluster {
       await Promise.all(this.#members.map((node) => node.output())),
       runDirectory,
     );
-    return this.#members.map(({ node, driver }) => ({
-      ...driver.files.collected(node, system.records),
-      ...(claims !== undefined && { claims: claims.get(node) ?? null }),
-    }));
+    return [
+      ...this.#members.map(({ node, driver }) => ({
+        ...driver.files.collected(node, system.records),
+        ...(claims !== undefined && { claims: claims.get(node) ?? null }),
+      })),
+      ...sideServices.map(({ name: node, files: { log } }) => ({
+        node,
+        journal: null,
+        trace: null,
+        log,
+        isSideService: true,
+      })),
+    ];
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#isRemoved) return;
     this.#costs?.[Symbol.dispose]();
     this.#outside?.[Symbol.dispose]();
+    this.#datagrams?.[Symbol.dispose]();
     void this.#sideCrashes.end();
     if (this.#parts.beforeRemoval !== undefined) await this.#parts.beforeRemoval();
     this.#resources.router?.end();
