@@ -1,4 +1,4 @@
-import { invariant, OperatingError, SystemClock, UsageError } from '#foundation';
+import { allOrFirstFailure, invariant, SystemClock, UsageError } from '#foundation';
 import { LogTimer, runFiles } from '#harness/stored';
 import type {
   BlockedAttempt,
@@ -10,7 +10,6 @@ import type {
   Endpoint,
   FaultInjector,
   FirstStartFaults,
-  FirstSteps,
   NodeActivity,
   NodeEvents,
   NodeRestarts,
@@ -21,28 +20,21 @@ import type {
   System,
   UnexpectedExit,
 } from '#interfaces';
-import { roleOfNode } from '#nemesis';
 import { AdminPorts } from './admin-ports.ts';
 import { explainRefusal, type SeenAttempt, searchedLines } from './blocked-attempts.ts';
 import { ClusterAssertions } from './cluster-assertions.ts';
 import { CostSampler } from './costs/cost-sampler.ts';
 import { EngineError } from './docker/engine-error.ts';
 import type { ClusterDriver, ClusterResources, NodeDriver } from './drivers.ts';
+import { FirstStart } from './first-start.ts';
 import { NodeFaultInjector } from './injectors/node-fault-injector.ts';
 import { logTail } from './log-file.ts';
 import { Node } from './node.ts';
 import { NodeFolders } from './node-folders.ts';
 import { NodeListeners } from './node-listeners.ts';
-import { NodeNotReady } from './node-not-ready.ts';
-import { OutsideWatch } from './outside-watch.ts';
 import { RefusedCluster } from './refused-cluster.ts';
 import { SideCrashes } from './side-crashes.ts';
 import { StartOrder } from './start-order.ts';
-import { startUnderFaults } from './start-under-faults.ts';
-import { withNodeLog } from './with-node-log.ts';
-
-/** Nodes that wait for each other repeat their messages within this time. */
-const datagramWaitMs = 1000;
 
 export type NodeClusterParts = Readonly<{
   driver: ClusterDriver;
@@ -83,7 +75,7 @@ export async function startCluster(parts: NodeClusterParts, signal: AbortSignal)
   try {
     cluster = new NodeCluster({ ...parts, remove }, await driver.create(signal, assertions, folders), assertions);
     parts.system.onStage?.('process');
-    await cluster.start(signal);
+    await cluster.firstStart.perform(signal);
     return cluster;
   } catch (error) {
     if (error instanceof UsageError && !(error instanceof RefusedCluster))
@@ -123,6 +115,7 @@ class NodeCluster implements Cluster {
   readonly traps: Cluster['traps'];
   readonly calls: Cluster['calls'];
   readonly gate: Cluster['gate'];
+  readonly firstStart: FirstStart;
   readonly #listeners: NodeListeners;
   readonly #parts: StartedParts;
   readonly #resources: ClusterResources;
@@ -137,13 +130,9 @@ class NodeCluster implements Cluster {
   readonly #assertions: ClusterAssertions;
   readonly #unexpectedExits: UnexpectedExit[] = [];
   readonly #sideCrashes: SideCrashes;
-  readonly #outside: OutsideWatch | null;
-  readonly #wereReady = new Set<string>();
   readonly #deviations = new Set<string>();
   /** Null until `collect`. */
   #blocked: readonly BlockedAttempt[] | null = null;
-  /** From the end of the first start on, because nodes may send their first datagram at any time. */
-  #datagrams: ReturnType<NonNullable<ClusterResources['watchDatagrams']>> | undefined;
   #isRemoved = false;
 
   constructor(parts: StartedParts, resources: ClusterResources, assertions: ClusterAssertions) {
@@ -160,9 +149,6 @@ class NodeCluster implements Cluster {
     this.traps = resources.traps;
     this.calls = resources.calls;
     this.gate = resources.gate;
-    this.#outside = resources.outside ? new OutsideWatch(resources.outside, system.secrets) : null;
-    const losses = [resources.lost, resources.router?.broken, this.#outside?.refused].flatMap((one) => one ?? []);
-    this.lost = losses.length === 0 ? undefined : AbortSignal.any(losses);
     this.#listeners = resources.listeners ?? new NodeListeners();
     this.listen = this.#listeners.listen;
     this.#sideCrashes = new SideCrashes({
@@ -178,6 +164,18 @@ class NodeCluster implements Cluster {
       startsFirstAlone,
       timeoutMs: readyTimeoutMs,
     });
+    this.firstStart = new FirstStart({
+      ...parts,
+      cluster: this,
+      resources,
+      members: this.#members,
+      first: this.#first,
+      order: this.#order,
+      exits: this.#unexpectedExits,
+      sideCrashes: this.#sideCrashes,
+    });
+    const losses = [resources.lost, resources.router?.broken, this.firstStart.refused].flatMap((one) => one ?? []);
+    this.lost = losses.length === 0 ? undefined : AbortSignal.any(losses);
     this.faults = new NodeFaultInjector({
       nodes: this.#members,
       system,
@@ -197,64 +195,6 @@ class NodeCluster implements Cluster {
     this.steering = steering?.support.steer(this.nodes, steering.gate, adminPort) ?? null;
     this.#logTimers = [...drivers, ...(resources.sideServices ?? [])].map((one) => new LogTimer(one, this.clock));
     this.#costs = parts.isSimulated === true ? null : new CostSampler(resources, this.clock);
-  }
-
-  /** A dial to another machine is the cause to report, also if the start fails for lack of its answer. */
-  start(signal: AbortSignal): Promise<void> {
-    const outside = this.#outside;
-    if (outside === null) return this.#start(signal);
-    return this.#start(AbortSignal.any([signal, outside.refused]))
-      .then(() => outside.check())
-      .finally(() => outside.refused.throwIfAborted());
-  }
-
-  async #start(signal: AbortSignal): Promise<void> {
-    const { system, readyTimeoutMs, firstStartFaults: faults } = this.#parts;
-    for (const { driver } of this.#members) if (driver.fillData !== undefined) await driver.fillData(signal);
-    const startAll = async (timeoutMs: number, until: AbortSignal): Promise<void> => {
-      this.#wereReady.clear();
-      for (const group of this.#order.firstGroups) {
-        await Promise.all(group.map((node) => this.#firstReady(node, firstStart(node, timeoutMs, until), until)));
-      }
-    };
-    const prepareRoles = (): Promise<void> => this.#prepareRoles(signal);
-    if (system.roleSteps !== undefined) await prepareRoles();
-    const exits = this.#unexpectedExits;
-    const parts = { cluster: this, nodes: this.#first, exits, startAll, prepareRoles, readyTimeoutMs };
-    try {
-      await (faults === undefined ? startAll(readyTimeoutMs, signal) : startUnderFaults(faults, parts, signal));
-    } catch (error) {
-      using late = exits.length === 0 && !signal.aborted ? this.#resources.watchDatagrams?.() : undefined;
-      if (late !== undefined) await late.refuse(datagramWaitMs);
-      throw error;
-    }
-    const datagrams = (this.#datagrams = this.#resources.watchDatagrams?.());
-    try {
-      await this.#prepare(signal);
-    } catch (error) {
-      if (datagrams !== undefined && exits.length === 0) await datagrams.refuse(0);
-      throw error;
-    }
-    if (datagrams !== undefined) await datagrams.refuse(0);
-  }
-
-  /** What follows when all nodes are ready for the first time. */
-  async #prepare(signal: AbortSignal): Promise<void> {
-    const { system, readyTimeoutMs } = this.#parts;
-    if (system.firstSteps !== undefined) await this.#performSteps(system.firstSteps, this.#first, signal);
-    await this.#resources.proxies?.ready(readyTimeoutMs, signal);
-    await allOrFirstFailure(this.#first.map(async ({ serverClocks }) => serverClocks?.check?.()));
-    const [prepared] = this.#members;
-    if (this.#outside !== null) await this.#outside.check();
-    system.onStage?.('first operation');
-    await withNodeLog(this, async () => prepared && system.prepare?.(prepared.address, signal), { system, signal });
-    for (const { driver } of system.startsSynced === true ? this.#first : []) {
-      const syncing = driver.syncDisk?.();
-      if (syncing !== undefined) await syncing;
-    }
-    // A node that restarts may have needed all the others, and the steps above.
-    for (const node of this.#first.filter(isOnTrial)) await this.#firstReady(node, stayUp(node, signal), signal);
-    this.#sideCrashes.watch(this.#resources.sideServices ?? []);
   }
 
   connect(node: string): Endpoint {
@@ -359,7 +299,7 @@ class NodeCluster implements Cluster {
   }
 
   async collect(signal: AbortSignal): Promise<readonly CollectedNode[]> {
-    if (this.#datagrams !== undefined && this.#unexpectedExits.length === 0) await this.#datagrams.refuse(0);
+    await this.firstStart.refuseDatagrams();
     this.#costs?.save(runFiles(this.#parts.runDirectory).costs);
     const restarting = this.#members.filter(({ comesBack }) => comesBack);
     if (restarting.length > 0) await Promise.all(restarting.map(({ lives }) => lives.staysUp(signal)));
@@ -398,8 +338,7 @@ class NodeCluster implements Cluster {
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#isRemoved) return;
     this.#costs?.[Symbol.dispose]();
-    this.#outside?.[Symbol.dispose]();
-    this.#datagrams?.[Symbol.dispose]();
+    this.firstStart[Symbol.dispose]();
     void this.#sideCrashes.end();
     if (this.#parts.beforeRemoval !== undefined) await this.#parts.beforeRemoval();
     this.#resources.router?.end();
@@ -411,55 +350,6 @@ class NodeCluster implements Cluster {
     this.#isRemoved = true;
   }
 
-  /** Starts the groups of nodes up to the last one that has steps. No fault hits those, because half a step may not be repeatable. */
-  async #prepareRoles(signal: AbortSignal): Promise<void> {
-    const { system, readyTimeoutMs } = this.#parts;
-    const pending = new Map(system.roleSteps);
-    for (const steps of pending.values()) steps.expect();
-    for (const group of this.#order.firstGroups) {
-      if (pending.size === 0) return;
-      await Promise.all(group.map((node) => this.#firstReady(node, node.start(readyTimeoutMs, signal), signal)));
-      for (const [role, steps] of pending) {
-        const nodes = group.filter(({ node }) => roleOfNode(system, node)?.name === role);
-        if (nodes.length > 0 && pending.delete(role)) await this.#performSteps(steps, nodes, signal);
-      }
-    }
-  }
-
-  /** The nodes only listen so far. If one exits, that is the cause to report, and not the step that misses it. */
-  async #performSteps(steps: FirstSteps, nodes: readonly Node[], signal: AbortSignal): Promise<void> {
-    const { system, readyTimeoutMs } = this.#parts;
-    if (this.#outside !== null) await this.#outside.check();
-    const beReady = (node: Node): Promise<void> => this.#firstReady(node, node.ready(readyTimeoutMs, signal), signal);
-    for (const { node } of nodes) this.#wereReady.delete(node);
-    await steps.perform(nodes, signal).catch(async (error: unknown) => {
-      await Promise.all(nodes.filter(({ isRunning }) => !isRunning).map(beReady));
-      if (!(error instanceof UsageError)) throw error;
-      await withNodeLog(this, () => Promise.reject(error), { system, signal, node: nodes[0]?.node });
-    });
-    await Promise.all(nodes.map((node) => beReady(node).then(() => this.#wereReady.add(node.node))));
-  }
-
-  /** Waits for `ready`, and explains why a node has not become ready for the first time. */
-  async #firstReady(node: Node, ready: Promise<void>, signal: AbortSignal): Promise<void> {
-    const { system, readyTimeoutMs } = this.#parts;
-    try {
-      await ready;
-    } catch (error) {
-      const isNotReady = error instanceof OperatingError && error.code === 'NODE_NOT_READY';
-      if (!isNotReady || signal.aborted || node.isClosed) throw error;
-      const failure = system.failedStart?.(await node.failedStart(readyTimeoutMs)) ?? error;
-      if (!(failure instanceof UsageError)) throw failure;
-      const blocked = await this.blockedAttempts();
-      explainRefusal(failure, blocked);
-      if (system.goesOnAfter?.(failure, node.node) === true) return;
-      const unexpectedExits = this.#unexpectedExits.filter(
-        (exit) => this.#wereReady.has(exit.node) && !isOnTrial(this.#named(exit.node)),
-      );
-      throw new RefusedCluster(failure.message, { unexpectedExits, blocked, assertions: this.assertions() });
-    }
-  }
-
   #member(driver: NodeDriver): Node {
     const member: Node = new Node({
       driver,
@@ -468,7 +358,7 @@ class NodeCluster implements Cluster {
       intervalMs: this.#parts.intervalMs,
       occasion: () => this.#order.occasionOf(member),
       onReady: ({ node, adminPort }) => {
-        this.#wereReady.add(node);
+        this.firstStart.noteReady(node);
         if (adminPort !== null) this.#adminPorts.add(node, adminPort);
       },
       onEvent: (kind) => {
@@ -501,26 +391,4 @@ class NodeCluster implements Cluster {
     invariant(found !== undefined, 'a cluster has the requested node', { name });
     return found;
   }
-}
-
-/** Whether a node has started well only if it stays up, because it restarts, or because no client would miss it. */
-function isOnTrial({ role }: Node): boolean {
-  return role !== undefined && (role.restarts === true || !(role.servesClients || role.votes === true));
-}
-
-/** A node without a port is ready at once, so the roles after it wait until it has run for a while. */
-function firstStart(node: Node, timeoutMs: number, signal: AbortSignal): Promise<void> {
-  const ready = node.start(timeoutMs, signal);
-  const { isPortless = false, restarts = false } = node.role ?? {};
-  return isPortless && !restarts && isOnTrial(node) ? ready.then(() => stayUp(node, signal)) : ready;
-}
-
-async function stayUp({ node, lives }: Node, signal: AbortSignal): Promise<void> {
-  if (!(await lives.staysUp(signal))) throw new NodeNotReady(node, 'did not stay up.');
-}
-
-/** Like `Promise.all`, but fails only after all tasks have ended, so that everything can be removed. */
-export async function allOrFirstFailure<T>(tasks: readonly Promise<T>[]): Promise<readonly T[]> {
-  await Promise.allSettled(tasks);
-  return Promise.all(tasks);
 }

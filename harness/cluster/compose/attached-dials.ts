@@ -1,6 +1,5 @@
 import type Docker from 'dockerode';
-import { waitUntil } from '#foundation';
-import { allOrFirstFailure } from '../cluster.ts';
+import { allOrFirstFailure, waitUntil } from '#foundation';
 import type { Engine } from '../docker/engine.ts';
 import { ruleSet } from '../docker/rule-set.ts';
 import { type OutsideConnection, OutsideConnections, ownAddresses } from '../outside-connections.ts';

@@ -1,9 +1,8 @@
 import { dirname, join } from 'node:path';
-import { invariant, UsageError } from '#foundation';
+import { allOrFirstFailure, invariant, UsageError } from '#foundation';
 import type { CutLink, ExternalNodes, LinkObservation } from '#interfaces';
 import { clientsSender } from '#nemesis';
 import { type SeenAttempt, searchedLines } from '../blocked-attempts.ts';
-import { allOrFirstFailure } from '../cluster.ts';
 import { attachedLabel } from '../docker/attached-containers.ts';
 import { startClockContainer } from '../docker/clock-container.ts';
 import { attemptsInCluster } from '../docker/closed-network.ts';

@@ -1,6 +1,5 @@
 import type Docker from 'dockerode';
-import { UsageError } from '#foundation';
-import { allOrFirstFailure } from '../cluster.ts';
+import { allOrFirstFailure, UsageError } from '#foundation';
 import { defaultRoute } from '../docker/closed-network.ts';
 import { refusalStatus } from '../docker/engine.ts';
 import { startNameServer } from '../docker/name-server.ts';

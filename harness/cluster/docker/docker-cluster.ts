@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
+import { allOrFirstFailure } from '#foundation';
 import type { ContainerSetup, RunContext, System } from '#interfaces';
 import type { SeenAttempt } from '../blocked-attempts.ts';
-import { allOrFirstFailure } from '../cluster.ts';
 import type { AssertionFolders, ClusterDriver, ClusterResources } from '../drivers.ts';
 import { eachImage, imageSources } from '../images/each-image.ts';
 import type { ClockAgent } from '../injectors/clock/clock-agent.ts';

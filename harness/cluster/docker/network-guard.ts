@@ -3,9 +3,8 @@
  * machine, where no service can change them, and match only the packets of these networks. They last as long as the guard runs.
  */
 import type Docker from 'dockerode';
-import { OperatingError } from '#foundation';
+import { allOrFirstFailure, OperatingError } from '#foundation';
 import type { Address } from '#interfaces';
-import { allOrFirstFailure } from '../cluster.ts';
 import { networksOfCluster } from './closed-network.ts';
 import { ownContainer } from './controller/own-container.ts';
 import { unlessRefused } from './engine.ts';

@@ -1,8 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { isIPv4 } from 'node:net';
-import { NodeLost, OperatingError, UsageError } from '#foundation';
+import { allOrFirstFailure, NodeLost, OperatingError, UsageError } from '#foundation';
 import type { ClusterNode, ContainerSetup, RunContext, System } from '#interfaces';
-import { allOrFirstFailure } from '../cluster.ts';
 import { controlPort } from '../docker/holder/pod-protocol.ts';
 import { LinkFilter } from '../docker/link-filter.ts';
 import { openProxiedLinks, reachProxiedLinks } from '../docker/proxied-links.ts';

@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
-import { invariant, OperatingError, seededRng, waitUntil } from '#foundation';
+import { allOrFirstFailure, invariant, OperatingError, seededRng, waitUntil } from '#foundation';
 import type { Address, MessageGate, RunContext, System } from '#interfaces';
 import { BadLinks, type Link } from '#nemesis';
-import { allOrFirstFailure } from '../../cluster.ts';
 import { linkDelays, noDelays } from '../../injectors/links/link-delays.ts';
 import type { PacketLinks } from '../../injectors/links/link-fault.ts';
 import { type FilteredNetwork, routesBetween } from '../link-filter.ts';
