@@ -31,6 +31,7 @@ const writers: Readonly<Record<string, readonly string[]>> = {
     'cli/check-standard-input.ts',
     'harness/cluster/docker/builds/',
     'harness/cluster/docker/controller/consent.ts',
+    'harness/cluster/docker/followed-output.ts',
     'harness/cluster/docker/sdk-library-mount.ts',
     'harness/cluster/images/',
     'harness/cluster/injectors/',
