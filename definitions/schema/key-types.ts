@@ -49,8 +49,8 @@ export type DefinitionData = Readonly<{
   /** The Compose profiles to enable (default: `COMPOSE_PROFILES`). */
   profiles?: readonly string[];
   /**
-   * Whether the containers that a run starts may reach other machines, and servers on your own (default: false). Builds always may,
-   * and simulated services never do.
+   * Whether the system may reach other machines, and the containers that a run starts also servers on your own (default: false).
+   * Builds always may, and simulated services never do.
    */
   reachesOutside?: boolean;
   /**
