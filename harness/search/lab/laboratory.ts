@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { errorLine, OperatingError, StoreFull, UsageError, WorkerLost } from '#foundation';
-import { removeAllLeftOvers } from '#harness/cluster';
+import { DialledOutside, removeAllLeftOvers } from '#harness/cluster';
 import { fingerprintOf, systemOfPlan, verdictOfShortRun } from '#harness/judge';
 import { type PlannedTest, type RunPlan, traitsOf } from '#harness/plan';
 import { readResults, removeRun } from '#harness/report';
@@ -124,6 +124,7 @@ export class Laboratory implements Disposable {
     } catch (error) {
       // After a second interrupt, `clean` may need the directory to find real nodes.
       if (runner.stop.aborted && !traitsOf(plan.environment).isVirtual) this.settle(directory, true);
+      if (error instanceof DialledOutside) throw error;
       const failed = { verdict: 'unknown', sentence: errorLine(error), fingerprint: null, directory } as const;
       const isSpoiled = error instanceof OperatingError && error.spoiledBy !== undefined;
       const reasonId = error instanceof WorkerLost ? 'killed' : isSpoiled ? 'spoiledRun' : 'error';
