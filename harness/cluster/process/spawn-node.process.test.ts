@@ -19,3 +19,11 @@ test('a node with a router opens its standard streams by name, and its log only 
   await node.logged;
   expect([text, await node.lines()]).toEqual(['ping\n', ['one', 'two']]);
 });
+
+test('npm in a node does not look for its own updates', async () => {
+  const logPath = join(testFolder('ballotproof-spawn-node-'), 'node.log');
+  const args = ['-c', 'echo "$npm_config_update_notifier"'];
+  const node = await spawnNode({ file: '/bin/sh', args, env: {}, node: 'n1', logPath });
+  await node.logged;
+  expect(await node.lines()).toEqual(['false']);
+});

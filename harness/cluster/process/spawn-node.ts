@@ -8,6 +8,9 @@ import type { Command, Exit, LineRouter } from '#interfaces';
 import { logSizeBytes, readLogFrom } from '../log-file.ts';
 import { newPipe } from './new-pipe.ts';
 
+/** Once a week, `npm start` would ask its registry for an update, and that dial would end the run. */
+const withoutUpdateCheck = { npm_config_update_notifier: 'false' } as const;
+
 export type SpawnRequest = Command &
   Readonly<{
     node: string;
@@ -59,7 +62,7 @@ export async function spawnNode({
   const { descriptor: log, drained } =
     direct === null ? pipeTo(stored, logPath) : { descriptor: direct, drained: null };
   const stdio: StdioOptions = [pipes?.input.descriptor ?? 'ignore', pipes?.output.descriptor ?? log, log];
-  const child = spawn(file, args, { env: { ...process.env, ...env }, stdio, detached: true });
+  const child = spawn(file, args, { env: { ...process.env, ...withoutUpdateCheck, ...env }, stdio, detached: true });
   const failure = new Promise<Error>((resolve) => child.on('error', resolve));
   const exited = new Promise<Exit>((resolve) => {
     child.once('exit', (code, signal) => resolve(signal === null ? { code: code ?? 0 } : { signal }));
