@@ -91,17 +91,22 @@ test('the fingerprint of a crash on real nodes also names it in the simulator, w
 });
 
 test.each([
-  ['FATAL no disk', 1],
-  ['FATAL bad record', 2],
-])('a node that the run has started again ends with "%s" in another function', (message, count) => {
-  const endedIn = (name: string, logTail: string) => ({
+  ['FATAL no disk', 'save replay', 3, 1],
+  ['FATAL no disk', 'load replay', 3, 2],
+  ['FATAL bad record', 'save replay', 3, 2],
+  ['FATAL no disk', 'save replay', 1, 2],
+])('a node that is started again at 2 ns ends with "%s" in %s at %d ns', (message, stack, atNs, count) => {
+  const endedIn = (names: string, logTail: string) => ({
     node: 'n1',
     exit: { code: 1 },
     status: 'exited with status 1',
     logTail,
-    crash: { signal: null, message: logTail, frames: [{ name }] },
+    crash: { signal: null, message: logTail, frames: names.split(' ').map((name) => ({ name })) },
   });
-  const exits = [{ ...endedIn('save', 'FATAL no disk'), restartedAtNs: 1 }, endedIn('load', message)];
+  const exits = [
+    { ...endedIn('save put', 'FATAL no disk'), restartedAtNs: 2 },
+    { ...endedIn(stack, message), atNs },
+  ];
   const facts = factsOfAGoodRun({ isExitViolation: true, unexpectedExits: exits });
   expect(splitJudgement({ verdict: 'invalid', findings: findings(facts), facts, plan: equal })).toHaveLength(count);
 });

@@ -186,10 +186,14 @@ type CrashedNode = Readonly<{ node: string; atNs?: number; crash: Crash }>;
 
 type CrashedExit = JudgedViolations['facts']['unexpectedExits'][number] & CrashedNode;
 
-/** A node that the run has started again may meet the same error once more, and from another caller. */
+/** A node that the run has started again may meet the same error in the same function once more, and from another caller. */
 function isRepeatedBy(earlier: CrashedExit, later: CrashedExit, nodes: readonly string[]): boolean {
-  const errorOf = ({ node, status, crash }: CrashedExit): string => [node, status, crashKey(crash, nodes).words].join();
-  return earlier.restartedAtNs !== undefined && errorOf(earlier) === errorOf(later);
+  const errorOf = ({ node, status, crash }: CrashedExit): string => {
+    const { words, functions } = crashKey(crash, nodes);
+    return [node, status, words, functions?.split(' < ')[0]].join();
+  };
+  const { restartedAtNs = Number.POSITIVE_INFINITY } = earlier;
+  return (later.atNs ?? 0) >= restartedAtNs && errorOf(earlier) === errorOf(later);
 }
 
 /** A node that stops with an alarm shows one violation. */
