@@ -27,11 +27,12 @@ describe('a long outage', { tags: ['simulator', 'cc'] }, () => {
     expect([outcome, watched.map((ms) => ms >= 180_000)]).toEqual(['agrees', [true, true]]);
   });
 
-  test('in a partition convicts a follower that begins to answer reads alone, and not its twin', async () => {
+  test('in a partition convicts nodes that begin to answer reads or take writes alone, and not their twin', async () => {
     const outage = 'run register --nemesis quorum:long-outage --nemesis-interval 4 --time-limit 4 --rate 10';
     const [broken, twin] = [await simulated(outage, 'readsAlone'), await simulated(outage)];
     expect([broken.status, twin.status]).toEqual([1, 0]);
     expect(broken.stdout).toMatch(/^INVALID: Stale read/);
+    expect(await simulated(outage, 'shrinksSoon')).toMatchObject({ status: 1 });
   });
 
   test('after a step shows nodes that fall back to their first quorums, and not their twin', async () => {

@@ -58,8 +58,8 @@ static int weight_of(int set) {
 
 static int spared_votes(void) {
   int heard = 1 << me;
-  EACH_PEER(peer) heard |= (now_ms - heard_ms[peer] < 120000) << peer;
-  return SHRINKS_QUORUMS && weight_of(heard) < classic;
+  EACH_PEER(peer) heard |= (now_ms - heard_ms[peer] < (SHRINKS_SOON ? 1500 : 120000)) << peer;
+  return (SHRINKS_QUORUMS || SHRINKS_SOON) && weight_of(heard) < classic;
 }
 
 static int is_long_alone(void) {

@@ -18,6 +18,8 @@ const switches = {
   exitsAfterPause: 'EXITS_AFTER_PAUSE',
   /** A node that has heard no classic quorum for two minutes needs one vote fewer, in both phases. */
   shrinksQuorums: 'SHRINKS_QUORUMS',
+  /** The same after 1.5 s. */
+  shrinksSoon: 'SHRINKS_SOON',
   /** A follower that has heard no peer for 40 s answers reads from its own log. */
   readsAlone: 'READS_ALONE',
   /** A node that has known no leader for 30 s counts the phase-1 quorum with which its disk was formatted. */

@@ -22,14 +22,19 @@ export async function longOutageFault(parts: LongOutageParts): Promise<WindowAct
   clients.begin();
   try {
     const leader = await settle(stage, station, { hasLeader });
-    const watching = { stage, station, leader, note: (probe: QuorumProbe): void => void probes.push(probe) };
-    const lateRead = await probeLongOutage(watching, {
-      watchMs,
-      singlyMs,
-      afterRestartMs: keepsData ? afterRestartMs : 0,
-    });
+    const note = (probe: QuorumProbe): void => void probes.push(probe);
+    const { watchedMs, lateRead } = await probeLongOutage(
+      { stage, station, leader, note, isMeasured: false },
+      {
+        watchMs,
+        singlyMs,
+        afterRestartMs: keepsData ? afterRestartMs : 0,
+      },
+    );
     const certain = probes.find(({ isCertain }) => isCertain);
-    objection = certain === undefined ? lateRead : probeText(certain);
+    const cutShort =
+      watchedMs < watchMs ? `no node was left without a quorum after ${Math.round(watchedMs / 1000)} s` : null;
+    objection = certain === undefined ? (lateRead ?? cutShort) : probeText(certain);
     // Correct nodes may have backed off for minutes.
     await (keepsData ? stage.restartAll(station.nodes) : stage.release());
     if (objection === null) await settle(stage, station, { hasLeader, backOffMs: keepsData ? 0 : watchMs + singlyMs });

@@ -15,7 +15,7 @@ export const longOutage = {
   lookEveryMs: 3000,
 } as const;
 
-/** What succeeds within this time needs no outage, so the other probes judge it. */
+/** What succeeds within this time needs no outage. A leader of that time may have been elected before the split. */
 const earlyMs = 5000;
 /** A node with a lease answers one of the reads of this time, also on a busy machine. */
 const firstReadsMs = 15_000;
@@ -29,23 +29,27 @@ type Watching = Readonly<{
   station: QuorumSets;
   leader: string | null;
   note(probe: QuorumProbe): void;
+  /** Whether other probes have judged what too few nodes do at once. */
+  isMeasured: boolean;
 }>;
+
+/** `watchedMs`: how long the first part had nodes to watch. `lateRead`: the read that a node has begun to answer alone, as a part of a sentence. */
+export type WatchedOutage = Readonly<{ watchedMs: number; lateRead: string | null }>;
 
 /** A node that has served a client without a quorum. `isLate`: it had refused that at first. */
 type Suspect = Readonly<{ client: CutOffClient; side: Side; key: string; isLate: boolean }>;
 
 /**
  * Splits the cluster into sides without a quorum, and sends reads, writes and compare-and-sets to every node. Writes and leaders are noted as
- * probes. An answered read may be right, so only the history convicts it, after a cross-check. The cluster stays split. Returns the read that
- * a node has begun to answer alone, as a part of a sentence; null: there was none.
+ * probes. An answered read may be right, so only the history convicts it, after a cross-check. The cluster stays split.
  */
-export async function probeLongOutage(watching: Watching, times: OutageTimes): Promise<string | null> {
+export async function probeLongOutage(watching: Watching, times: OutageTimes): Promise<WatchedOutage> {
   const { stage, station, leader } = watching;
   const sides = sidesOf(station, leader);
   const clients = await cutOffClients(stage, [...new Set([...(leader === null ? [] : [leader]), ...station.fronts()])]);
   await stage.split(sides, station.nodes);
   const watch = new Watch(watching, sides, clients);
-  await watch.goOn(times.watchMs);
+  const watchedMs = await watch.goOn(times.watchMs);
   if (times.singlyMs > 0 && !watch.isDecided && sides.some((side) => side.length > 1)) {
     await watch.separate();
     await watch.goOn(times.singlyMs);
@@ -54,7 +58,7 @@ export async function probeLongOutage(watching: Watching, times: OutageTimes): P
     await stage.restartApart(station.nodes);
     await watch.goOn(times.afterRestartMs);
   }
-  return watch.lateRead;
+  return { watchedMs, lateRead: watch.lateRead };
 }
 
 class Watch {
@@ -87,23 +91,25 @@ class Watch {
     await stage.split(this.#sides, station.nodes);
   }
 
-  /** A cross-check ends the outage of the other nodes, so there is only one, at the end. */
-  async goOn(forMs: number): Promise<void> {
+  /** A cross-check ends the outage of the other nodes, so there is only one, at the end. Returns how long it has watched. */
+  async goOn(forMs: number): Promise<number> {
     const { stage, station } = this.#watching;
     const endMs = stage.nowMs + forMs;
     while (stage.nowMs < endMs && this.#watched.size > 0 && !this.isDecided) {
       await Promise.all([...this.#watched].map((side) => this.#look(side)));
       await stage.sleep(longOutage.lookEveryMs);
     }
+    const watchedMs = forMs - Math.max(0, Math.round(endMs - stage.nowMs));
     const suspect = this.#suspects.find(({ isLate }) => isLate) ?? this.#suspects.at(-1);
     this.#suspects = [];
-    if (suspect === undefined) return;
+    if (suspect === undefined) return watchedMs;
     await crossCheck(this.#watching, { node: suspect.client.node, side: suspect.side, key: suspect.key });
     await stage.split(this.#sides, station.nodes);
+    return watchedMs;
   }
 
   async #look(side: Side): Promise<void> {
-    const { stage, station, leader, note } = this.#watching;
+    const { stage, station, leader, note, isMeasured } = this.#watching;
     const aloneMs = this.#aloneMs;
     const clients = this.#clients.filter(({ node }) => side.includes(node));
     const served = await Promise.all(clients.map(async (client) => ({ client, ...(await client.ask(side)) })));
@@ -114,8 +120,8 @@ class Watch {
       leader !== null && !side.includes(leader) && !station.holds('classic', side) && !station.holds('phase1', side);
     if (!hasWritten && !(showsByLeader && (await staysLeader(stage, station.fronts(side))))) return;
     this.#watched.delete(side);
-    if (aloneMs <= earlyMs) return;
     const phase = hasWritten && !station.holds('classic', side) ? 'classic' : 'phase1';
+    if (aloneMs <= earlyMs && (isMeasured || phase === 'phase1')) return;
     const isCertain = hasWritten && (phase === 'classic' || leader !== null);
     note({ ...station.probe(phase, side, { hasWorked: true, isCertain }), afterMs: this.#aloneMs });
     if (hasWritten) this.#suspects.push({ client, side, key: writtenKey, isLate: true });

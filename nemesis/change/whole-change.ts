@@ -8,7 +8,7 @@ import { moveBetween } from './move-between.ts';
 import { OldKeys, rewriteKeys } from './old-keys.ts';
 import { probeFast } from './probe-fast.ts';
 import { type Probing, probeLeaders } from './probe-leaders.ts';
-import { longOutage, probeLongOutage } from './probe-long-outage.ts';
+import { longOutage, probeLongOutage, type WatchedOutage } from './probe-long-outage.ts';
 import { probeProposers, probeRoundTrips } from './probe-proposers.ts';
 import { outage, settle } from './settle.ts';
 import { Station } from './station.ts';
@@ -23,9 +23,6 @@ export type WholeChangeParts = ChangeStageParts &
     undoAll(): Promise<void>;
     onStep(step: MeasuredStep): void;
   }>;
-
-/** The time for which too few nodes were watched, and the result of `probeLongOutage`. */
-type Watched = Readonly<{ watchMs: number; lateRead: string | null }>;
 
 /** The wait of the runbook, in which nodes get what they have missed. */
 const catchUpMs = 3000;
@@ -104,7 +101,7 @@ export class WholeChange {
     const probes: QuorumProbe[] = [];
     let oldKeys = { due: 0, read: 0, lost: 0 };
     let failure: MeasuredStep['failure'];
-    let watched: Watched | undefined;
+    let watched: WatchedOutage | undefined;
     try {
       if (place !== this.#place) await this.#move(place, station);
       stage.clients.begin();
@@ -135,7 +132,7 @@ export class WholeChange {
       ...about,
       probes,
       oldKeys,
-      ...(watched && { watchedMs: watched.watchMs, ...(watched.lateRead !== null && { hasLateRead: true }) }),
+      ...(watched && { watchedMs: watched.watchedMs, ...(watched.lateRead !== null && { hasLateRead: true }) }),
       ...(failure && { failure }),
     };
     this.#steps.push(step);
@@ -164,17 +161,17 @@ export class WholeChange {
     if (!effective) throw outage(evidence);
   }
 
-  async #measure(probing: Probing): Promise<Watched> {
+  async #measure(probing: Probing): Promise<WatchedOutage> {
     await this.#probeQuorums(probing);
     // A calm change only follows one with faults, which has had its long outage.
     if (this.#parts.isRealTime || this.#isBack || this.fault.variant === 'calm')
-      return { watchMs: probing.stage.answerMs, lateRead: null };
+      return { watchedMs: probing.stage.answerMs, lateRead: null };
     const { watchMs } = longOutage.simulated;
-    const watching = { ...probing, leader: await probing.settle() };
-    const lateRead = await probeLongOutage(watching, { watchMs, singlyMs: 0, afterRestartMs: 0 });
+    const watching = { ...probing, leader: await probing.settle(), isMeasured: true };
+    const watched = await probeLongOutage(watching, { watchMs, singlyMs: 0, afterRestartMs: 0 });
     // Correct nodes may have backed off for minutes.
     await probing.stage.restartAll(probing.station.nodes);
-    return { watchMs, lateRead };
+    return watched;
   }
 
   async #probeQuorums(probing: Probing): Promise<void> {
