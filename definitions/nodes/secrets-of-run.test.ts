@@ -40,6 +40,8 @@ test('passwords are found in a definition, and in the files that it leads to', a
 test.each([
   ['alarms', 'open-4711-sesame', { settings: { password: 'open-4711-sesame' } }, true],
   ['allowedAlarms', 'open-4711-sesame', { secrets: ['SHOP_LOGIN'] }, true],
+  ['alarms', 'monotonic', { settings: { fencingToken: 'monotonic' } }, false],
+  ['alarms', 'monotonic', { settings: { password: 'monotonic' } }, true],
   ['alarms', 'postgres', { secrets: ['SHOP_LOGIN'] }, false],
 ])('whether "%s" is refused with the secret %s of %j: %s', (key, value, keys, isRefused) => {
   vi.stubEnv('SHOP_LOGIN', value);

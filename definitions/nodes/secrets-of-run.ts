@@ -3,6 +3,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import {
+  type FoundSecret,
   fileTextOrNull,
   foundSecrets,
   isObject,
@@ -71,7 +72,7 @@ export function secretsOfRun(
   const isModule = !/\.(?:ya?ml|json)$/i.test(source);
   const names = [name, ...nodes, ...(composed?.names ?? []), ...roles.map((role) => role.definition.image ?? '')];
   const taken = readSecrets(name, definition);
-  const found = foundSecrets({
+  const guessed = foundSecrets({
     variables: [
       ...(composed?.variables ?? []),
       ...(text === '' ? [] : namedVariables([text, ...named.configurations].join('\n'), dirname(source))),
@@ -88,10 +89,20 @@ export function secretsOfRun(
     choices: Object.values(choices).flat().map(String),
     taken,
   });
+  const rulesOf = { alarms, allowedAlarms, allowedAssertions, leaderLog };
+  const quotes = (rules: unknown, value: string): boolean =>
+    [rules].flat(2).some((rule) => String(rule).includes(value));
+  // A plain word that the program logs, as in `FENCING_TOKEN=monotonic`, chooses a mode.
+  const isMode = ([key, { value, isDeclared }]: readonly [string, FoundSecret]): boolean =>
+    isDeclared !== true &&
+    /^[a-z]+$/.test(value) &&
+    !/pass|pw|secret|auth/i.test(key) &&
+    quotes(Object.values(rulesOf), value);
+  const found = Object.fromEntries(Object.entries(guessed).filter((entry) => !isMode(entry)));
   const declared = foundSecrets({ variables: [], declared: Object.entries(taken), names });
-  for (const [key, rules] of Object.entries({ alarms, allowedAlarms, allowedAssertions, leaderLog })) {
+  for (const [key, rules] of Object.entries(rulesOf)) {
     const [quoted] = Object.entries({ ...found, ...declared }).filter(
-      ([, { kind, value }]) => kind === 'rare' && [rules].flat().some((rule) => String(rule).includes(value)),
+      ([, { kind, value }]) => kind === 'rare' && quotes(rules, value),
     );
     if (quoted !== undefined)
       throw new UsageError(
