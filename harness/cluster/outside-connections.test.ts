@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { OutsideConnections } from './outside-connections.ts';
+import { OutsideConnections, ownAddresses } from './outside-connections.ts';
 
 const row = (local: string, remote: string, state = '01', inode = 77): string =>
   `  12: ${local} ${remote} ${state} 00000000:00000000 00:00000000 00000000  1000        0 ${inode} 1 0000000000000000\n`;
@@ -34,4 +34,12 @@ test('a connection that a server has accepted is no dial, also after that server
   const accepted = row('0200000A:1F90', '0900000A:9C40');
   expect(targetsIn(`${accepted}${row('00000000:1F90', '00000000:0000', '0A')}`, seen)).toEqual([]);
   expect(targetsIn(accepted, seen)).toEqual([]);
+});
+
+test('a container of this machine is no other machine, but a neighbour in its network is', () => {
+  const at = (address: string) => [
+    { address, cidr: `${address}/16`, netmask: '255.255.0.0', family: 'IPv4' as const, mac: '', internal: false },
+  ];
+  const seen = new OutsideConnections(ownAddresses({ eth0: at('10.0.0.2'), docker0: at('172.17.0.1') }));
+  expect(targetsIn(row(own, '020011AC:1538') + row(own, '0900000A:1538'), seen)).toEqual(['10.0.0.9:5432']);
 });

@@ -46,9 +46,15 @@ export class OutsideConnections {
   }
 }
 
-/** The addresses of the machine or container of this process. */
-export function ownAddresses(): readonly string[] {
-  return Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address));
+const engineBridge = /^(?:docker\d+|br-[\da-f]{12})$/;
+
+/** The addresses of the machine or container of this process, and the subnets of its own containers. */
+export function ownAddresses(
+  interfaces: ReturnType<typeof networkInterfaces> = networkInterfaces(),
+): readonly string[] {
+  return Object.entries(interfaces).flatMap(([name, all = []]) =>
+    all.map(({ address, cidr }) => (engineBridge.test(name) ? (cidr ?? address) : address)),
+  );
 }
 
 function familyOf(address: string): 'ipv4' | 'ipv6' {
