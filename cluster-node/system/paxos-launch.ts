@@ -21,6 +21,8 @@ export function paxosLaunch(
     isOneProcess: true,
     records: paxosRecords,
     process: {
+      // It dials only its peers, so no watch has to take time from it.
+      reachesOutside: true,
       command: (start) => ({ ...command({ ...start, host: start.listen.host, ports: anyPorts }), env: {} }),
       portsIn,
     },

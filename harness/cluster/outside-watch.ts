@@ -6,7 +6,8 @@ export type OutsideDial = Readonly<{ service: string; target: string }>;
 /** Shows the dials of services whose network the run has not made, and so cannot close. */
 export type OutsideDials = Readonly<{
   everyMs: number;
-  find(): Promise<OutsideDial | undefined>;
+  /** `isRoutine`: another look follows soon, so this one may go by cheap signs. */
+  find(how: Readonly<{ isRoutine: boolean }>): Promise<OutsideDial | undefined>;
   /** Keeps the services from going on until the cluster is removed, because a step of its start may be repeated for long. */
   halt(): Promise<void>;
 }>;
@@ -38,8 +39,8 @@ export class OutsideWatch implements Disposable {
   }
 
   /** Looks once more, after the look that is under way. @throws DialledOutside */
-  async check(): Promise<void> {
-    const look = this.#looked.then(() => this.#look());
+  async check(isRoutine = false): Promise<void> {
+    const look = this.#looked.then(() => this.#look(isRoutine));
     this.#looked = look.catch(() => undefined);
     await look;
     this.refused.throwIfAborted();
@@ -54,13 +55,13 @@ export class OutsideWatch implements Disposable {
     for (let lookMs = 0; !this.refused.aborted; ) {
       await clock.sleep(Math.max(this.#dials.everyMs, Math.min(pauseMsMax, pauseFactor * lookMs)), this.#over.signal);
       const beganNs = clock.nowNs();
-      await this.check().catch(() => undefined); // a node may be between two lives
+      await this.check(true).catch(() => undefined); // a node may be between two lives
       lookMs = (clock.nowNs() - beganNs) / 1e6;
     }
   }
 
-  async #look(): Promise<void> {
-    const found = this.refused.aborted ? undefined : await this.#dials.find();
+  async #look(isRoutine: boolean): Promise<void> {
+    const found = this.refused.aborted ? undefined : await this.#dials.find({ isRoutine });
     if (found === undefined) return;
     const target = hiddenSecrets(found.target, this.#secrets);
     this.#refusal.abort(

@@ -14,6 +14,8 @@ type TcpCounts = Readonly<{ opened: number; away: number }>;
 
 /** The time that one look may spend on a table. A reading takes about 5 ms. */
 const chaseMs = 100;
+/** A connection that comes in from elsewhere can hide one that goes out in the counts, so the tables are read this often anyway. */
+const readEveryMs = 2000;
 
 /** The dials of local processes. They share their network with all programs of the machine, so only a socket that is still open has an owner. */
 export class ProcessDials implements OutsideDials {
@@ -23,16 +25,21 @@ export class ProcessDials implements OutsideDials {
   /** The `ends` of the connections at the last look, by table. */
   readonly #known = new Map<string, ReadonlySet<string>>();
   #counts: TcpCounts = tcpCounts(fileTextOrNull('/proc/net/snmp') ?? '');
+  /** The count of opened connections at the last reading of the tables, and its time. */
+  #read = { opened: this.#counts.opened, atMs: Number.NEGATIVE_INFINITY };
 
   constructor(nodes: readonly WatchedNode[]) {
     this.#nodes = nodes;
   }
 
-  async find(): Promise<OutsideDial | undefined> {
+  async find({ isRoutine }: Readonly<{ isRoutine: boolean }>): Promise<OutsideDial | undefined> {
     const before = this.#counts;
     this.#counts = tcpCounts(await table('snmp'));
-    if (this.#counts.opened === before.opened) return undefined;
-    const missed = this.#counts.away - before.away || 0;
+    const { opened, away } = this.#counts;
+    const isCovered = isRoutine && away === before.away && performance.now() - this.#read.atMs < readEveryMs;
+    if (opened === this.#read.opened || isCovered) return undefined;
+    this.#read = { opened, atMs: performance.now() };
+    const missed = away - before.away || 0;
     return (await this.#findIn('tcp', missed)) ?? this.#findIn('tcp6', missed);
   }
 
