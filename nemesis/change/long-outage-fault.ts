@@ -41,7 +41,7 @@ export async function longOutageFault(parts: LongOutageParts): Promise<WindowAct
   } finally {
     clients.end();
   }
-  const restarted = keepsData ? `, and for ${afterRestartMs / 1000} s after a restart` : '';
+  const restarted = keepsData ? ', and stayed apart after a restart' : '';
   const evidence = objection ?? `the nodes were split for at least ${watchMs / 1000} s${restarted}`;
   let healed = false;
   return {
